@@ -31,6 +31,7 @@ import type { ApiBroker } from './api/api-broker.ts';
 import { apiHandlers } from './api/api-handlers.ts';
 import { ClientTraffic } from './api/client-traffic.ts';
 import { adminService } from './api/cluster/admin-service.ts';
+import type { CheckNodeSettings } from './api/cluster/check-node-settings.ts';
 import { DeletedTopics } from './api/cluster/deleted-topics.ts';
 import { mirrorsService } from './api/cluster/mirrors-service.ts';
 import { OperationsRelay } from './api/cluster/operations-relay.ts';
@@ -82,6 +83,7 @@ export interface BrokerOptions {
   /** The metadata offset below which all changes have been passed to `imageChanged`. `image` itself may be ahead. */
   readonly appliedMetadata: () => Offset;
   readonly tieringLimits?: TieringLimits | undefined;
+  readonly checkNodeSettings?: CheckNodeSettings | undefined;
   readonly quorum: QuorumView;
 }
 
@@ -107,6 +109,7 @@ export class Broker implements ApiBroker {
   readonly nodeId: NodeId;
   readonly clusterId: Uuid;
   readonly recoveryId: string | undefined;
+  readonly checkNodeSettings: CheckNodeSettings | undefined;
   readonly configuration: Configuration;
   readonly image: ClusterImage;
   readonly access: Access;
@@ -149,6 +152,7 @@ export class Broker implements ApiBroker {
     this.nodeId = nodeId;
     this.clusterId = clusterId;
     this.recoveryId = options.recoveryId;
+    this.checkNodeSettings = options.checkNodeSettings;
     this.configuration = configuration;
     this.image = image;
     this.access = options.access;

@@ -29,6 +29,7 @@
 //                    queue-stats.ts.
 
 export type { TrafficCounts } from './api/client-traffic.ts';
+export type { CheckNodeSettings } from './api/cluster/check-node-settings.ts';
 export { OperationsRelay } from './api/cluster/operations-relay.ts';
 export { Broker, type BrokerOptions } from './broker.ts';
 export { MarkerSender } from './coordination/transactions/marker-sender.ts';

@@ -20,6 +20,7 @@ export {
   Discovery,
   Figures,
   MirrorReports,
+  NodeSettings,
   Participants,
   Quorum,
   Recovery,

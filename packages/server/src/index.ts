@@ -4,7 +4,8 @@
 //
 // Listeners and advertised addresses: listeners.ts. A directory of another node or cluster: node-identity.ts. Copied
 // directories: original-process.ts. Stopping: controlled-shutdown.ts. Limits on connections: connection-limits.ts,
-// connection-rates.ts. `ulimit -n`: descriptor-shares.ts. `sendfile`: region-sender.ts.
+// connection-rates.ts. `ulimit -n`: descriptor-shares.ts. `sendfile`: region-sender.ts. Whether a node can load
+// the files that a dynamic setting names: settings-check.ts.
 //
 // founding/           A new node searches for a cluster (cluster-search.ts), and founds one (founding-rule.ts) or joins
 //                     it (joining-rule.ts).
@@ -21,7 +22,8 @@
 // stats/              The stats of all nodes, for the console and the metrics: cluster-stats.ts.
 // watch/              The live state of replicas, for the console: watch-service.ts.
 // authentication/     SASL on gRPC (grpc-authenticator.ts) and logins on the HTTP port (http-authenticator.ts).
-// io/authentication/  TLS: tls-listener.ts. Reloading keys: listener-keys.ts. SASL listeners: node-authentication.ts,
+// io/authentication/  TLS: tls-listener.ts. Reloading keys: listener-keys.ts, applied-stores.ts.
+//                     SASL listeners: node-authentication.ts,
 //                     listener-jaas.ts. OAuth keys: token-keys.ts. Between nodes: peer-authenticator.ts.
 // io/net/             Binding: port.ts. Accepting: accept-batcher.ts, capped-port.ts. Kafka or gRPC:
 //                     detect-protocol.ts. Sockets: socket-stream.ts, tls-stream.ts. Ports that a container publishes:

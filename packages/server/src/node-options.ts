@@ -3,6 +3,7 @@ import type { UserCredential } from '@moldau/metadata';
 import type { ProcessDetails } from '@moldau/operations';
 import type { JournalOptions } from '@moldau/storage';
 import type { TieringLimits } from '@moldau/tiering';
+import type { NodeKeys } from './settings-check.ts';
 import type { ProcessStats } from './stats/node-stats.ts';
 
 export interface NodeEndpoint {
@@ -66,6 +67,8 @@ export interface NodeOptions {
   readonly serveWhileFounding?: ((services: Services) => void) | undefined;
   /** Ends the wait for a cluster. The start then rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
+  /** The keystores and truststores of its listeners. A node without security has none. */
+  readonly keys?: NodeKeys | undefined;
   /** Returns the process's part of a support bundle. A simulated node has none. */
   readonly processDetails?: (() => Promise<ProcessDetails>) | undefined;
   /**

@@ -66,6 +66,7 @@ import { HistoryGuard } from './recovery/history-guard.ts';
 import { LogEndImage } from './recovery/log-contents.ts';
 import { type RecoveryStart, startRecovery } from './recovery/recovery-start.ts';
 import { type RepairedNode, type RepairServices, repairServices } from './repair-services.ts';
+import { settingsChecker } from './settings-check.ts';
 import { ClusterStats } from './stats/cluster-stats.ts';
 import { watchService } from './watch/watch-service.ts';
 
@@ -479,6 +480,7 @@ function openRoles(
       access,
       appliedMetadata: () => loader.publishedOffset,
       tieringLimits: options.tieringLimits,
+      checkNodeSettings: settingsChecker({ nodeId, image: loader.image, keys: options.keys }, ports),
       quorum: { status: () => quorum.status(), activeController, quorumId: quorumIdOf(options, quorum) },
     },
     ports,

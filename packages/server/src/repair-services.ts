@@ -8,6 +8,7 @@ import type { MetadataLog } from './quorum/metadata-log.ts';
 import type { SnapshotFiles } from './quorum/snapshot-files.ts';
 import { LogEndImage } from './recovery/log-contents.ts';
 import { RecoveryService } from './recovery/recovery-service.ts';
+import { settingsCheckService } from './settings-check.ts';
 import type { ClusterStats } from './stats/cluster-stats.ts';
 
 type Served = [path: string, acceptor: StreamAcceptor];
@@ -29,7 +30,7 @@ export interface RepairedNode extends Pick<DiagnosedNode, 'quorum' | 'image' | '
 /** The services of `moldau doctor` and `moldau quorum recover`, which must work without a quorum. */
 export function repairServices(
   node: RepairedNode,
-  { configuration, restart, processDetails }: NodeOptions,
+  { configuration, restart, processDetails, keys }: NodeOptions,
   ports: Ports,
 ): RepairServices {
   const shared = { ...node, logEndImage: new LogEndImage(node.log, node.snapshots) };
@@ -40,9 +41,13 @@ export function repairServices(
   const recovery = new RecoveryService({ ...shared, offlineDirectories, isStopped, restart }, ports);
   const disk: DiagnosedNode['disk'] = () => new Promise((resolve) => node.stats.disk(resolve));
   const { stoppedParts } = ports;
-  const diagnostics = new NodeDiagnostics({ ...shared, configuration, disk, processDetails, stoppedParts }, ports);
+  const diagnostics = new NodeDiagnostics(
+    { ...shared, configuration, disk, processDetails, stoppedParts, keys },
+    ports,
+  );
+  const settingsCheck = settingsCheckService({ nodeId: configuration['node.id'] as number, image: node.image, keys });
   return {
-    forPeers: [...recovery.peerServices(), diagnostics.peerService()],
+    forPeers: [...recovery.peerServices(), diagnostics.peerService(), settingsCheck],
     forClients: [diagnostics.clientService()],
   };
 }

@@ -242,8 +242,9 @@ test('no dynamic setting makes the node read a file outside its keystore directo
   ])
     expect(await alter(name, 'x')).toContain('cannot be changed at run time');
   const location = 'listener.name.clients.ssl.keystore.location';
-  expect(await alter(location, join(nodes.directory, 'other', '..', '..', 'node-1.pem'))).toBeUndefined();
-  await nodes.logged('is outside the directory');
+  expect(await alter(location, join(nodes.directory, 'other', '..', '..', 'node-1.pem'))).toContain(
+    'is outside the directory',
+  );
   const moved = join(nodes.directory, 'moved.pem');
   copyFileSync(authorityOf(nodes).issue({ name: 'node-1' }).keystore, moved);
   await alter(location, moved);

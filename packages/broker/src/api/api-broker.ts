@@ -24,6 +24,7 @@ import type { ClientQuotas } from '../requests/client-quotas.ts';
 import type { RequestScheduler } from '../requests/request-scheduler.ts';
 import type { ClusterOffsets } from '../stats/leader-offsets.ts';
 import type { ClientTraffic } from './client-traffic.ts';
+import type { CheckNodeSettings } from './cluster/check-node-settings.ts';
 import type { DeletedTopics } from './cluster/deleted-topics.ts';
 import type { FetchSessions } from './records/fetch-sessions.ts';
 
@@ -49,6 +50,7 @@ export interface ApiBroker {
   readonly fetchSessions: FetchSessions;
   readonly controller: ControllerChannel;
   readonly quorum: QuorumView;
+  readonly checkNodeSettings?: CheckNodeSettings | undefined;
   readonly scheduler: DeadlineScheduler;
   readonly requestScheduler: RequestScheduler;
   readonly quotas: ClientQuotas;

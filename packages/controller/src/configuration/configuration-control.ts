@@ -203,6 +203,9 @@ export class ConfigurationControl {
         (name === CORDONED_LOG_DIRS && this.#image.brokers.get(Number(resource.name) as NodeId)) || {};
       const unknownDirectory = logDirs && unknownLogDir(listOf(value), logDirs);
       if (unknownDirectory) return apiError(Errors.INVALID_REQUEST, unknownDirectory);
+      const override =
+        name === 'max.connections.per.ip.overrides' && listOf(value).find((each) => !/.:\d+$/.test(each));
+      if (override) return apiError(Errors.INVALID_REQUEST, `${name}: write '${override}' as address:count`);
       if (name === 'max.connections.per.ip' && parsed.value === 0)
         return apiError(
           Errors.INVALID_CONFIG,

@@ -45,6 +45,15 @@ export interface ShownImage {
   readonly [part: string]: unknown;
 }
 
+/** The certificate that one listener of a node presents. */
+export interface CertificateReport {
+  readonly listener: string;
+  /** When it expires. */
+  readonly endMs: number;
+  /** Why the listener could not load its current files or settings, and so uses earlier ones. */
+  readonly reloadFault: string | null;
+}
+
 /** A node's own view of the quorum. */
 export interface NodeReport {
   /** Its role in Raft. */
@@ -71,6 +80,8 @@ export interface NodeReport {
   readonly stoppedParts?: readonly StoppedPart[];
   /** Only the quorum leader knows any, and an older version omits the list. */
   readonly rivals?: readonly Rival[];
+  /** An older version omits the list. */
+  readonly certificates?: readonly CertificateReport[];
   readonly details?: NodeDetails;
   readonly image?: ShownImage;
 }

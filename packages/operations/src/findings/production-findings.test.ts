@@ -1,7 +1,7 @@
 import { ResourceType } from '@moldau/metadata';
 import { messages } from '@moldau/rpc';
 import { expect, test } from 'vitest';
-import type { NodeDetails, ShownImage, SurveyedNode } from './node-report.ts';
+import type { CertificateReport, NodeDetails, ShownImage, SurveyedNode } from './node-report.ts';
 import { productionFindings } from './production-findings.ts';
 
 interface Changes {
@@ -13,6 +13,8 @@ interface Changes {
   readonly dynamic?: ShownImage['settings'];
   readonly replicas?: readonly number[];
   readonly down?: number;
+  /** The certificates of node 2. Null means that it does not report them. */
+  readonly certificates?: readonly CertificateReport[] | null;
 }
 
 const NOW = new Date('2027-01-10T12:00:00Z');
@@ -35,6 +37,7 @@ function find({
   dynamic = [],
   replicas = [1, 2, 3],
   down,
+  certificates = [],
 }: Changes) {
   const all = hosts.map((host, index) => ({ id: index + 1, directoryId: '', address: `${host}:${9093 + index}` }));
   const voters = all.slice(0, 3);
@@ -61,6 +64,7 @@ function find({
         unreachedVoters: [],
         knownNodes: [],
         image,
+        ...(id === 2 ? certificates && { certificates } : { certificates: [] }),
         details: id === 2 ? { ...own, settings: { ...own.settings, ...settings }, ...details } : own,
       },
     };
@@ -68,6 +72,7 @@ function find({
   return productionFindings({ nodes: nodes.filter((node) => node.discovered!.nodeId !== down), silent: [] }, NOW);
 }
 
+const ending = (day: string) => [{ listener: 'PEER', endMs: Date.parse(day), reloadFault: null }];
 const ofTopic = (settings: Record<string, string>) => [{ type: ResourceType.TOPIC, name: 'orders', settings }];
 const ofBroker = (name: string, settings: Record<string, string>) => [{ type: ResourceType.BROKER, name, settings }];
 
@@ -110,6 +115,15 @@ test.each<[Changes, ...string[]]>([
     },
     'set listener.name.ssl.ssl.client.auth=required',
   ],
+  [{ details: { limits: { openFiles: 'unknown' } } }, 'open files of node 2 was not checked'],
+  [{ details: { limits: {} } }, 'open files of node 2 was not checked'],
+  [{ certificates: ending('2027-06-01') }],
+  [{ certificates: ending('2027-01-20') }, 'broker 2: a certificate expires on 2027-01-20'],
+  [
+    { certificates: ending('2027-01-01'), settings: { 'process.roles': 'controller' } },
+    'node 2: a certificate expired',
+  ],
+  [{ certificates: null }, 'the certificates of node 2 were not checked'],
   [{ down: 3 }, 'the settings of node 3 were not checked'],
 ])('%j is reported', (changes, ...expected) => {
   expect(find(changes)).toEqual(expected.map((text) => expect.stringContaining(text)));

@@ -2,8 +2,8 @@
 import { abridged, counted, isLoopback, splitAddress } from '@moldau/core';
 import { ResourceType } from '@moldau/metadata';
 import type { ShownImage, Survey } from './node-report.ts';
-import { joinFindings, namedNodes } from './quorum-findings.ts';
-import { securityFindings, strictSecurityFindings } from './security-findings.ts';
+import { joinFindings, namedNodes, reloadFindings } from './quorum-findings.ts';
+import { expiryFindings, securityFindings, strictSecurityFindings } from './security-findings.ts';
 
 interface ExaminedNode {
   readonly id: number;
@@ -12,7 +12,9 @@ interface ExaminedNode {
   readonly settings: ReadonlyMap<string, string>;
   /** The dynamic settings of this node alone. */
   readonly overrides: Readonly<Record<string, unknown>>;
-  readonly openFiles: number | undefined;
+  /** NaN if it is unknown. */
+  readonly openFiles: number;
+  readonly certificateEnds: readonly Date[] | undefined;
   readonly version: string | undefined;
   readonly directories: readonly string[] | undefined;
 }
@@ -133,7 +135,7 @@ export function productionFindings(survey: Survey, now: Date): string[] {
     ...nodeSettingFindings(foundingRule, founders),
     ...processFindings(nodes),
     ...securityFindings(
-      brokers.map((broker) => ({ ...broker, certificateEnds: [] })),
+      brokers.map((broker) => ({ ...broker, certificateEnds: broker.certificateEnds ?? [] })),
       now,
     ),
     ...nodeSettingFindings(
@@ -142,11 +144,17 @@ export function productionFindings(survey: Survey, now: Date): string[] {
     ),
     ...Array.from(
       Map.groupBy(
-        nodes.flatMap(({ id, settings }) => strictSecurityFindings(settings).map((text) => ({ id, text }))),
+        nodes.flatMap((node) =>
+          [
+            ...strictSecurityFindings(node.settings),
+            ...(brokers.includes(node) ? [] : expiryFindings(node.certificateEnds ?? [], now)),
+          ].map((text) => ({ id: node.id, text })),
+        ),
         ({ text }) => text,
       ),
       ([text, its]) => `${namedNodes(its.map(({ id }) => id))}: ${text}`,
     ),
+    ...reloadFindings(survey),
     ...joinFindings(survey),
   ];
 }
@@ -164,7 +172,8 @@ function examinedNodes({ nodes }: Survey, image: ShownImage): ExaminedNode[] {
       host: machineOf(discovered.peerAddress),
       settings: new Map(effective.flatMap(([name, value]) => (value === null ? [] : [[name, value] as const]))),
       overrides,
-      openFiles: limits?.openFiles === undefined ? undefined : Number(limits.openFiles),
+      openFiles: Number(limits?.openFiles),
+      certificateEnds: report.certificates?.map(({ endMs }) => new Date(endMs)),
       version: versions?.build ?? versions?.moldau,
       directories,
     };
@@ -292,8 +301,17 @@ function processFindings(nodes: readonly ExaminedNode[]): string[] {
         `the data of ${names} is in a temporary directory, which the system may empty: move it, and set log.dirs`,
     ),
     ...where(
-      ({ openFiles = OPEN_FILES_MIN }) => openFiles < OPEN_FILES_MIN,
+      ({ openFiles }) => openFiles < OPEN_FILES_MIN,
       (names) => `the limit on open files is below ${OPEN_FILES_MIN} on ${names}: raise ulimit -n, and restart`,
+    ),
+    ...where(
+      ({ openFiles }) => Number.isNaN(openFiles),
+      (names) =>
+        `the limit on open files of ${names} was not checked, because it is unknown: see that ulimit -n is at least ${OPEN_FILES_MIN}`,
+    ),
+    ...where(
+      ({ certificateEnds }) => certificateEnds === undefined,
+      (names) => `the certificates of ${names} were not checked, because older versions do not report them: upgrade`,
     ),
     ...where(
       ({ directories }) => directories === undefined,

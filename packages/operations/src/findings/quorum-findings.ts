@@ -39,8 +39,23 @@ export function quorumFindings(survey: Survey, stalled: number | undefined, now:
       ...corruptReplicas(own),
       ...stoppedParts(own),
     ],
-    warnings: [...spareVoters(own, older), ...joinFindings(survey), ...recoveries(own, now), ...ignoredSettings(own)],
+    warnings: [
+      ...spareVoters(own, older),
+      ...joinFindings(survey),
+      ...recoveries(own, now),
+      ...ignoredSettings(own),
+      ...reloadFindings(survey),
+    ],
   };
+}
+
+/** Finds the listeners that could not load their current keystore or truststore. */
+export function reloadFindings(survey: Survey): string[] {
+  return classifyNodes(survey).own.flatMap(({ nodeId, report }) =>
+    (report?.certificates ?? []).flatMap(({ listener, reloadFault }) =>
+      reloadFault ? `listener ${listener} of node ${nodeId} still uses its previous certificates: ${reloadFault}` : [],
+    ),
+  );
 }
 
 /** Finds the ways in which a second cluster could be founded, or a stranger could join this one. */

@@ -81,9 +81,7 @@ function findingsOf({ settings, certificateEnds }: ExaminedBroker, now: Date): s
   const hasAuthorizer = Boolean(settings.get('authorizer.class.name'));
   return [
     ...listeners.filter(({ host }) => !isLoopback(host)).map((listener) => exposure(listener, settings, hasAuthorizer)),
-    ...certificateEnds
-      .flatMap((end) => certificateExpiry(end, now) ?? [])
-      .map((what) => `${what}: ${RENEW_CERTIFICATE}`),
+    ...expiryFindings(certificateEnds, now),
     !hasAuthorizer &&
       listeners.some(({ protocol }) => hasSasl(protocol)) &&
       'there is no authorizer, so every user may do everything: set authorizer.class.name=moldau',
@@ -129,6 +127,12 @@ function exposure({ name, protocol }: Listener, settings: BrokerSettings, hasAut
 function requireClientAuth(listener: string, settings: BrokerSettings): string {
   const own = listenerKey(listener, 'ssl.client.auth');
   return `set ${settings.has(own) ? own : 'ssl.client.auth'}=required`;
+}
+
+/** Returns one line for each day on which certificates have expired or will soon. */
+export function expiryFindings(ends: readonly Date[], now: Date): string[] {
+  const expiries = new Set(ends.flatMap((end) => certificateExpiry(end, now) ?? []));
+  return Array.from(expiries, (what) => `${what}: ${RENEW_CERTIFICATE}`);
 }
 
 /** Describes a certificate that has expired or will expire soon. Returns undefined for any other. */

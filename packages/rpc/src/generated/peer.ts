@@ -2181,6 +2181,26 @@ export const ReplicaFetchResponse = message<ReplicaFetchResponse>('ReplicaFetchR
   [3, 'error', 'int32'],
 ]);
 
+export interface CheckSettingsRequest {
+  /** the node's id, or empty for the defaults of all nodes */
+  scope: string;
+  set: Map<string, string>;
+  remove: string[];
+}
+export const CheckSettingsRequest = message<CheckSettingsRequest>('CheckSettingsRequest', [
+  [1, 'scope', 'string'],
+  [2, 'set', 'string', 'map'],
+  [3, 'remove', 'string', 'repeated'],
+]);
+
+export interface CheckSettingsResponse {
+  /** why the node would reject the change, or empty */
+  reason: string;
+}
+export const CheckSettingsResponse = message<CheckSettingsResponse>('CheckSettingsResponse', [
+  [1, 'reason', 'string'],
+]);
+
 export interface ShareOpening {
   resetOffset: number;
   resetEpoch: number;
@@ -2623,6 +2643,12 @@ export const Recovery = {
  */
 export const Replication = {
   Fetch: method('/moldau.peer.v1.Replication/Fetch', 'stream', ReplicaFetchRequest, ReplicaFetchResponse),
+};
+
+/** Dynamic settings that only the node to which they apply can validate, because they name its files. */
+export const NodeSettings = {
+  /** Returns whether the receiving node could apply a change. It changes nothing. */
+  Check: method('/moldau.peer.v1.NodeSettings/Check', 'unary', CheckSettingsRequest, CheckSettingsResponse),
 };
 
 /** The calls between brokers for a share group. */

@@ -17,6 +17,7 @@ import { nodeListeners } from '../listeners.ts';
 import { type CallPorts, callPeer } from '../peer-call.ts';
 import type { DrillIsolation } from '../recovery/drill-isolation.ts';
 import { knownNodes, type LogEndImage } from '../recovery/log-contents.ts';
+import type { NodeKeys } from '../settings-check.ts';
 import { ignoredSettings } from './ignored-settings.ts';
 import { surveyNodes } from './survey-nodes.ts';
 import { shownImage, shownSettings } from './without-secrets.ts';
@@ -33,6 +34,7 @@ export interface DiagnosedNode {
   readonly partitionLogs: () => Iterable<Log>;
   readonly stoppedReason: string | undefined;
   readonly stoppedParts: Pick<StoppedParts, 'list'>;
+  readonly keys: Pick<NodeKeys, 'certificates'> | undefined;
   readonly disk: () => Promise<DiskSpace | undefined>;
   readonly processDetails: (() => Promise<ProcessDetails>) | undefined;
 }
@@ -105,6 +107,7 @@ export class NodeDiagnostics {
       isPeerPortOpen: peerSecurity.protocol === 'PLAINTEXT' && !isLoopback(peer.host),
       knownNodes: this.#node.drill?.hide(knownNodes(image)) ?? knownNodes(image),
       stoppedParts: this.#node.stoppedParts.list(),
+      certificates: this.#node.keys?.certificates() ?? [],
       rivals: this.#rivals(),
       recovery: image.recovery ?? null,
       ignoredSettings: ignoredSettings(image, configuration),

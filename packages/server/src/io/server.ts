@@ -16,7 +16,6 @@ import {
   type Services,
   type Uuid,
 } from '@moldau/core';
-import { ResourceType } from '@moldau/metadata';
 import type { InProcessRegistry } from '@moldau/rpc';
 import { type DescriptorShares, descriptorShares, spareDescriptors } from '../descriptor-shares.ts';
 import {
@@ -31,6 +30,7 @@ import { MoldauNode } from '../node.ts';
 import { checkOwner, storedIdentity } from '../node-identity.ts';
 import { unsupportedNodeWarning } from '../node-versions.ts';
 import { acceptsClients } from '../serving-guards.ts';
+import { followStores } from './authentication/applied-stores.ts';
 import { initialUsers } from './authentication/initial-users.ts';
 import { NodeAuthentication } from './authentication/node-authentication.ts';
 import { openPortSecurity, type PortSecurity, warnIfOpen } from './authentication/open-port-security.ts';
@@ -205,7 +205,7 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
   const { directory, logDirs } = await nodeDirectories(configuration, logger);
   const metrics = new ProcessMetrics();
   undo.push(() => metrics.close());
-  const security = await openPortSecurity(options, listeners, metrics);
+  const security = await openPortSecurity(options, listeners, metrics, directory);
   undo.push(() => security.close());
   const time = { clock: systemClock, timers: new SystemTimers(systemClock) };
   const authentication = await NodeAuthentication.read(configuration, listeners.clients, { ...time, logger }, undo);
@@ -237,7 +237,7 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
     peerServer.serve(services);
     transport.serveInProcess(`${listeners.advertisedPeer.host}:${peers.port}`, services);
   };
-  const cluster = addresses(configuration, listeners, peers, clients);
+  const cluster = { ...addresses(configuration, listeners, peers, clients), keys: security.keys };
   const founding = { ownSeeds, resolveSeed, serveWhileFounding: servePeers, signal: options.signal, restart };
   const local = ofProcess(options, metrics, shares, clients, { directory, logDirs }, () => running?.node);
   const firstUsers = initialUsers(configuration, ports);
@@ -248,7 +248,7 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
   servePeers(node.peerServices);
   undo.push(serveClients(node, listeners, secured, { ...forRpc, memory, socketOptions }, authentication, peerServer));
   followLogLevel(logger, node.loader, configuration);
-  if (security.hasCertificates) followSettings(security, node);
+  if (security.hasCertificates) followStores(security, node, directory, logger);
   warnAfterStart(options, listeners);
   const httpPorts = { http: http.port, ...(registry && { schemaRegistry: registry.port }) };
   logger.info('listening', { clients: clients.map(({ port }) => port), peers: peers.port, ...httpPorts });
@@ -413,15 +413,6 @@ function warnOfPeerPort(configuration: Configuration, { peer, advertisedPeer }: 
         here: peer.port,
       },
     );
-}
-
-/** Applies dynamic TLS settings. A value for this broker overrides the cluster-wide default. */
-function followSettings(security: PortSecurity, { loader, identity }: MoldauNode): void {
-  const setFor = (scope: string) => loader.image.configs.of(ResourceType.BROKER, scope);
-  security.follow((name) => setFor(String(identity.nodeId)).get(name) ?? setFor('').get(name));
-  loader.listen((_image, { configs }) => {
-    if ([...configs].some(({ type }) => type === ResourceType.BROKER)) security.reload();
-  });
 }
 
 /** Returns the configured cluster and the advertised addresses. Port 0 is replaced by the port that was bound. */

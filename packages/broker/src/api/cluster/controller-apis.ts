@@ -4,6 +4,7 @@ import type { ApiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { forwarded } from '../forward-to-controller.ts';
 import { authorizingDeadLetters } from '../share/authorize-dead-letters.ts';
+import { checkingNodeSettings } from './check-node-settings.ts';
 import { electLeaders } from './elect-leaders.ts';
 
 const voterApis = ['addRaftVoter', 'removeRaftVoter', 'unregisterController'] as const;
@@ -29,14 +30,17 @@ export function controllerApis(broker: ApiBroker): ApiHandler[] {
     ...(['incrementalAlterConfigs', 'alterConfigs'] as const).map((name) =>
       authorizingDeadLetters(
         broker,
-        forwarded(broker, name, (request, error) => ({
-          throttleTimeMs: 0,
-          responses: request.resources.map(({ resourceType, resourceName }) => ({
-            resourceType,
-            resourceName,
-            ...error,
+        checkingNodeSettings(
+          broker,
+          forwarded(broker, name, (request, error) => ({
+            throttleTimeMs: 0,
+            responses: request.resources.map(({ resourceType, resourceName }) => ({
+              resourceType,
+              resourceName,
+              ...error,
+            })),
           })),
-        })),
+        ),
       ),
     ),
     electLeaders(broker),

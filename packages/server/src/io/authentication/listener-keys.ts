@@ -3,9 +3,7 @@ import { stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { type Configuration, listenerKey, listenerRow, listenerSetting, listenerSettingName } from '@moldau/core';
 import { distinguishedName, type TlsContext, TlsFault, type TlsSource, tlsContext } from '@moldau/security/tls';
-
-/** Returns the dynamic value of a setting of this node, if it has one. */
-export type DynamicSetting = (name: string) => string | undefined;
+import type { DynamicSetting } from '../../settings-check.ts';
 
 const locations = ['ssl.keystore.location', 'ssl.keystore.key.location', 'ssl.truststore.location'] as const;
 const types = ['ssl.keystore.type', 'ssl.truststore.type'] as const;
@@ -13,16 +11,21 @@ const types = ['ssl.keystore.type', 'ssl.truststore.type'] as const;
 /** The keystore and truststore of one listener. They can be reloaded while the node runs. */
 export class ListenerKeys {
   context: TlsContext;
+  /** The dynamic settings from which `context` was loaded. */
+  applied: Readonly<Record<string, string>> = {};
   readonly #configuration: Configuration;
   readonly #listener: string;
   /** A fingerprint of the settings and files at the last call of `haveChanged`. */
   #fingerprint: string | undefined;
 
-  /** Throws a TlsFault if the keystore or truststore cannot be used. */
-  constructor(configuration: Configuration, listener: string) {
+  /**
+   * Loads the stores that `dynamic` names, or the configured ones if those cannot be used. Throws a TlsFault if neither
+   * can.
+   */
+  constructor(configuration: Configuration, listener: string, dynamic: DynamicSetting) {
     this.#configuration = configuration;
     this.#listener = listener;
-    this.context = tlsContext(this.#source(() => undefined));
+    this.context = this.#resume(dynamic) ?? tlsContext(this.#source(() => undefined));
     if (this.context.keystore === undefined)
       throw new TlsFault(
         `listener ${listener} uses TLS but has no certificate`,
@@ -54,6 +57,46 @@ export class ListenerKeys {
    * Returns whether the keys have changed. If the new ones cannot be used, throws a TlsFault and keeps the old ones.
    */
   reload(dynamic: DynamicSetting): boolean {
+    const next = this.replacement(dynamic);
+    this.context = next ?? this.context;
+    this.applied = this.#settingsIn(dynamic);
+    return next !== undefined;
+  }
+
+  /** Returns the keys that `reload` would switch to, or undefined if they are unchanged. Throws as `reload` does. */
+  replacement(dynamic: DynamicSetting): TlsContext | undefined {
+    const next = this.#load(dynamic);
+    if (JSON.stringify(next.options) === JSON.stringify(this.context.options)) return undefined;
+    this.#checkReplacement(next.keystore!.chain[0]);
+    return next;
+  }
+
+  /** Whether a dynamic setting belongs to this listener. */
+  uses(key: string): boolean {
+    return key.startsWith(listenerKey(this.#listener, ''));
+  }
+
+  /** A fault is reported by the first reload after the start. */
+  #resume(dynamic: DynamicSetting): TlsContext | undefined {
+    const settings = this.#settingsIn(dynamic);
+    if (Object.keys(settings).length === 0) return undefined;
+    try {
+      const context = this.#load(dynamic);
+      if (context.keystore === undefined || context.keystore.chain[0].validToDate < new Date()) return undefined;
+      this.applied = settings;
+      return context;
+    } catch (error) {
+      if (error instanceof TlsFault) return undefined;
+      throw error;
+    }
+  }
+
+  #settingsIn(dynamic: DynamicSetting): Record<string, string> {
+    const keys = [...locations, ...types].map((name) => listenerKey(this.#listener, name));
+    return Object.fromEntries(keys.flatMap((key) => (dynamic(key) ? [[key, dynamic(key)!]] : [])));
+  }
+
+  #load(dynamic: DynamicSetting): TlsContext {
     const source = this.#source(dynamic);
     for (const name of locations) {
       const [path, first] = [source.value(name), listenerSetting(this.#configuration, name, this.#listener)];
@@ -65,11 +108,7 @@ export class ListenerKeys {
           'move the file into that directory',
         );
     }
-    const next = tlsContext(source);
-    if (JSON.stringify(next.options) === JSON.stringify(this.context.options)) return false;
-    this.#checkReplacement(next.keystore!.chain[0]);
-    this.context = next;
-    return true;
+    return tlsContext(source);
   }
 
   /** Rejects a certificate that would lock out the nodes and clients that rely on the current one. */

@@ -1,6 +1,8 @@
 import type { Configuration, Logger, Metrics } from '@moldau/core';
 import type { Listeners } from '../../listeners.ts';
 import { isSecured, OPEN_PEER_PORT_WARNING, openPortsWarning, registryPortWarning } from '../../port-security.ts';
+import type { NodeKeys } from '../../settings-check.ts';
+import { readAppliedStores } from './applied-stores.ts';
 import type { SecuredPorts } from './secured-ports.ts';
 import type { SecurityTimeouts } from './security-timeouts.ts';
 
@@ -8,7 +10,7 @@ export type PortSecurity = Pick<
   SecuredPorts,
   'listener' | 'peers' | 'follow' | 'reload' | 'close' | 'hasCertificates'
 > &
-  Partial<Pick<SecuredPorts, 'secure'>>;
+  Partial<Pick<SecuredPorts, 'secure'>> & { readonly keys?: NodeKeys };
 
 interface PortSecurityOptions {
   readonly configuration: Configuration;
@@ -32,11 +34,13 @@ export async function openPortSecurity(
   { configuration, logger, inProcess, timeouts = {} }: PortSecurityOptions,
   listeners: Listeners,
   metrics: Metrics,
+  directory: string | undefined,
 ): Promise<PortSecurity> {
   if (!isSecured(listeners)) return noSecurity;
   const { SecuredPorts } = await import('./secured-ports.ts');
   const isWholeCluster = inProcess !== undefined || isOnlyNode(configuration);
-  return new SecuredPorts({ configuration, listeners, logger, metrics, isWholeCluster, timeouts });
+  const applied = directory === undefined ? {} : readAppliedStores(directory).settings;
+  return new SecuredPorts({ configuration, listeners, logger, metrics, isWholeCluster, timeouts, applied });
 }
 
 /** Whether no voters are configured, or only this node, which is also a broker. */

@@ -8,12 +8,13 @@ import {
   type Logger,
   type Metrics,
 } from '@moldau/core';
+import type { CertificateReport } from '@moldau/operations';
 import type { Secure } from '@moldau/rpc/grpc';
 import { HANDSHAKE_MS, TlsFault } from '@moldau/security/tls';
 import type { Listeners, PeerSecurity } from '../../listeners.ts';
 import { oldNodeWarning } from '../../port-security.ts';
+import type { DynamicSetting, NodeKeys } from '../../settings-check.ts';
 import type { Port } from '../net/port.ts';
-import type { DynamicSetting } from './listener-keys.ts';
 import { PeerAuthenticator, processLocalSasl } from './peer-authenticator.ts';
 import { peerSaslFromJaas } from './peer-sasl-configuration.ts';
 import { ConnectionRejected, isTlsHello, peek, sendRejection } from './reject-connection.ts';
@@ -28,6 +29,8 @@ export interface SecuredPortsOptions {
   /** Whether all nodes of the cluster run in this process. */
   readonly isWholeCluster: boolean;
   readonly timeouts: SecurityTimeouts;
+  /** The dynamic keystore and truststore settings that the node had applied when it stopped. */
+  readonly applied: Readonly<Record<string, string>>;
 }
 
 type ServedPort = Pick<Port, 'serve' | 'close'>;
@@ -38,17 +41,20 @@ const QUIET_MS = 60_000;
 const WARNINGS_MAX = 200;
 
 /** Adds TLS and peer authentication to the ports of a node. A node without security never loads this module. */
-export class SecuredPorts {
+export class SecuredPorts implements NodeKeys {
   /** Authenticates outgoing connections to other nodes. */
   readonly secure: Secure;
+  readonly keys: NodeKeys = this;
   readonly #options: SecuredPortsOptions;
-  readonly #failedReloads = new Set<string>();
+  /** Why the last reload failed, by listener name. */
+  readonly #failedReloads = new Map<string, string>();
   /** Keyed by listener name. */
   readonly #tls = new Map<string, TlsListener>();
   readonly #peers: PeerAuthenticator;
   readonly #warned = new Set<string>();
   readonly #timers: NodeJS.Timeout[];
-  #dynamic: DynamicSetting = () => undefined;
+  #dynamic: DynamicSetting = (name) => this.#options.applied[name];
+  #onReloaded: ((applied: Record<string, string>) => void) | undefined;
 
   /** Loads the keys and certificates. Throws if a security setting cannot be honored (W12). */
   constructor(options: SecuredPortsOptions) {
@@ -89,9 +95,31 @@ export class SecuredPorts {
     return this.#secured(port, 'PEER', this.#peers.accept);
   }
 
-  /** Applies dynamic settings from now on. */
-  follow(dynamic: DynamicSetting): void {
+  certificates(): CertificateReport[] {
+    return Array.from(this.#tls, ([listener, { keys }]) => ({
+      listener,
+      endMs: keys.certificate.validToDate.getTime(),
+      reloadFault: this.#failedReloads.get(listener) ?? null,
+    }));
+  }
+
+  uses(name: string): boolean {
+    return this.#tls.values().some(({ keys }) => keys.uses(name));
+  }
+
+  faultOf(dynamic: DynamicSetting, changed: readonly string[]): string | undefined {
+    try {
+      for (const { keys } of this.#tls.values()) if (changed.some((name) => keys.uses(name))) keys.replacement(dynamic);
+      return undefined;
+    } catch (error) {
+      return (error as Error).message;
+    }
+  }
+
+  /** Applies dynamic settings from now on. After each reload, `onReloaded` gets those that are in use. */
+  follow(dynamic: DynamicSetting, onReloaded: (applied: Record<string, string>) => void): void {
     this.#dynamic = dynamic;
+    this.#onReloaded = onReloaded;
     this.reload();
   }
 
@@ -105,21 +133,34 @@ export class SecuredPorts {
       const isNew = (await tls.keys.haveChanged(this.#dynamic)) || force;
       // A failed reload is repeated in silence, because its cause may pass, such as a lack of file descriptors.
       if (!this.#failedReloads.delete(listener) && !isNew) continue;
-      try {
-        if (tls.reload(this.#dynamic))
-          logger.info('certificates reloaded', { listener, expires: tls.keys.certificate.validTo });
-      } catch (error) {
-        this.#failedReloads.add(listener);
-        if (isNew)
-          logger.error(
-            `listener ${listener}: reloading the TLS certificates failed, so the previous ones remain in use: ${(error as Error).message}`,
-          );
-      }
+      const fault = this.#reloadListener(listener, tls, this.#dynamic);
+      if (fault === undefined) continue;
+      this.#failedReloads.set(listener, fault);
+      if (isNew)
+        logger.error(
+          `listener ${listener}: reloading the TLS certificates failed, so the previous ones remain in use: ${fault}`,
+        );
+      // An unusable setting must not keep the files that are in use from being renewed.
+      const { applied } = tls.keys;
+      this.#reloadListener(listener, tls, (name) => applied[name]);
     }
+    this.#onReloaded?.(Object.fromEntries(this.#tls.values().flatMap(({ keys }) => Object.entries(keys.applied))));
   }
 
   close(): void {
+    this.#onReloaded = undefined;
     for (const timer of this.#timers) clearInterval(timer);
+  }
+
+  /** Returns why the reload failed, if it did. */
+  #reloadListener(listener: string, tls: TlsListener, dynamic: DynamicSetting): string | undefined {
+    try {
+      if (tls.reload(dynamic))
+        this.#options.logger.info('certificates reloaded', { listener, expires: tls.keys.certificate.validTo });
+      return undefined;
+    } catch (error) {
+      return (error as Error).message;
+    }
   }
 
   #openTls(
@@ -130,7 +171,7 @@ export class SecuredPorts {
     if (!hasTls(protocol)) return undefined;
     const { configuration, metrics } = this.#options;
     try {
-      const tls = new TlsListener({ configuration, name, protocol, port });
+      const tls = new TlsListener({ configuration, name, protocol, port, dynamic: this.#dynamic });
       const { keys } = tls;
       const { where, isReadByOthers } = keys.context.keystore!;
       const secondsLeft = () => Math.round((keys.certificate.validToDate.getTime() - Date.now()) / 1000);

@@ -15,8 +15,9 @@ import {
   releaseAlpnOption,
   TlsFault,
 } from '@moldau/security/tls';
+import type { DynamicSetting } from '../../settings-check.ts';
 import { setIdentity } from '../net/socket-identity.ts';
-import { type DynamicSetting, ListenerKeys } from './listener-keys.ts';
+import { ListenerKeys } from './listener-keys.ts';
 import { ConnectionRejected } from './reject-connection.ts';
 
 export interface TlsListenerOptions {
@@ -25,6 +26,8 @@ export interface TlsListenerOptions {
   readonly name: string;
   readonly protocol: SecurityProtocol;
   readonly port: 'client' | 'peer' | 'http';
+  /** The dynamic settings with which it starts. */
+  readonly dynamic: DynamicSetting;
 }
 
 type Handshake = PromiseWithResolvers<TLSSocket>;
@@ -43,7 +46,7 @@ export class TlsListener {
   constructor(options: TlsListenerOptions) {
     const { configuration, name } = options;
     this.#options = options;
-    this.keys = new ListenerKeys(configuration, name);
+    this.keys = new ListenerKeys(configuration, name, options.dynamic);
     this.#clientAuth = clientAuthOf(options);
     if (this.#clientAuth !== 'none' && this.keys.context.truststore === undefined)
       throw new TlsFault(

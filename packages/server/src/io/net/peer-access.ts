@@ -3,6 +3,7 @@ import { NetworkTransport } from '@moldau/rpc/grpc';
 import { nodeListeners, wildcards } from '../../listeners.ts';
 import { isSecured } from '../../port-security.ts';
 import { openPortSecurity } from '../authentication/open-port-security.ts';
+import { nodeDirectories } from '../disk/node-directories.ts';
 import { storeRoute } from '../object-store/open-object-store.ts';
 import { systemClock } from '../process/clock.ts';
 import { systemRandom } from '../process/random.ts';
@@ -34,7 +35,7 @@ export class PeerAccess {
     };
   }
 
-  /** Throws StartRefused if the listeners or the security settings are invalid. It opens no port and no directory. */
+  /** Throws StartRefused if the listeners or the security settings are invalid. It opens no port and writes nothing. */
   static async open(configuration: Configuration, logger: Logger): Promise<PeerAccess> {
     const listeners = nodeListeners(configuration);
     // Such a node authenticates to itself with a secret that only its process knows.
@@ -47,7 +48,9 @@ export class PeerAccess {
     await storeRoute(configuration).catch((error: Error) =>
       logger.warn(`a node would not start with these settings: ${error.message}`),
     );
-    const security = await openPortSecurity({ configuration, logger }, listeners, noMetrics);
+    // The command may run where the node's directories are not mounted.
+    const home = await nodeDirectories(configuration).catch(() => undefined);
+    const security = await openPortSecurity({ configuration, logger }, listeners, noMetrics, home?.directory);
     return new PeerAccess(configuration, security);
   }
 

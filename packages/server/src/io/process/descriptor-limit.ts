@@ -8,7 +8,15 @@ let limit: number | undefined;
 
 /** `ulimit -n` of this process, which Node raises to the hard limit at its start. Infinity if there is none, or it is unknown. */
 export function descriptorLimit(): number {
-  limit ??= Number(fromProc() ?? fromReport()) || Number.POSITIVE_INFINITY;
+  return knownDescriptorLimit() || Number.POSITIVE_INFINITY;
+}
+
+/** The same, but NaN if it is unknown. */
+export function knownDescriptorLimit(): number {
+  if (limit === undefined) {
+    const reported = fromProc() ?? fromReport();
+    limit = reported === 'unlimited' ? Number.POSITIVE_INFINITY : Number(reported);
+  }
   return limit;
 }
 

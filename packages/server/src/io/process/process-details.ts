@@ -2,7 +2,7 @@ import { availableParallelism, release, totalmem } from 'node:os';
 import type { Logger } from '@moldau/core';
 import type { ProcessDetails } from '@moldau/operations';
 import type { MoldauNode } from '../../node.ts';
-import { descriptorLimit } from './descriptor-limit.ts';
+import { knownDescriptorLimit } from './descriptor-limit.ts';
 import { outputOf } from './pino-logger.ts';
 import type { ProcessMetrics } from './process-metrics.ts';
 
@@ -23,7 +23,7 @@ export async function processDetails(
       system: `${process.platform} ${release()} ${process.arch}`,
     },
     limits: {
-      openFiles: String(descriptorLimit()),
+      openFiles: String(knownDescriptorLimit() || 'unknown'),
       cpus: availableParallelism(),
       memoryBytes: Math.min(process.constrainedMemory() || totalmem(), totalmem()),
     },

@@ -1,0 +1,64 @@
+// A node needs its certificates before it has the metadata, and the files in its static settings may have expired or be
+// gone. So it keeps the dynamic keystore and truststore settings that it has applied in its home directory. They are
+// in a file of their own, because a command with `--as-node` needs them while the node has locked its state store.
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Logger } from '@moldau/core';
+import { ResourceType } from '@moldau/metadata';
+import type { MoldauNode } from '../../node.ts';
+import { type DynamicSetting, dynamicSettings } from '../../settings-check.ts';
+import type { SecuredPorts } from './secured-ports.ts';
+
+interface AppliedStores {
+  readonly settings: Readonly<Record<string, string>>;
+  /** The end of the metadata in which the node found them. */
+  readonly offset: number;
+}
+
+const FILE = 'tls-stores.json';
+
+/** A missing or corrupt file counts as empty. The node writes it again when it has the metadata. */
+export function readAppliedStores(directory: string): AppliedStores {
+  try {
+    const { settings = {}, offset = 0 } = JSON.parse(readFileSync(join(directory, FILE), 'utf8'));
+    return { settings: { ...settings }, offset };
+  } catch {
+    return { settings: {}, offset: 0 };
+  }
+}
+
+/** Applies the dynamic settings from now on. Metadata that is older than the applied settings does not undo them. */
+export function followStores(
+  security: Pick<SecuredPorts, 'follow' | 'reload'>,
+  node: MoldauNode,
+  directory: string,
+  logger: Logger,
+): void {
+  const { loader, identity } = node;
+  let stored = readAppliedStores(directory);
+  let isCurrent = false;
+  const dynamic: DynamicSetting = (name) => {
+    // A recovery of the quorum can shorten the metadata log, so the offset alone may never be reached.
+    isCurrent ||= loader.image.endOffset >= stored.offset || (node.broker !== undefined && node.isReady);
+    return isCurrent ? dynamicSettings(loader.image, identity.nodeId)(name) : stored.settings[name];
+  };
+  security.follow(dynamic, (settings) => {
+    if (!isCurrent || JSON.stringify(settings) === JSON.stringify(stored.settings)) return;
+    const next = { settings, offset: loader.image.endOffset };
+    try {
+      writeAppliedStores(join(directory, FILE), next);
+      stored = next;
+    } catch (error) {
+      logger.warn(`cannot write ${FILE}, so a restart would use the previous keystore: ${(error as Error).message}`);
+    }
+  });
+  loader.listen((_image, { configs }) => {
+    if (!isCurrent || [...configs].some(({ type }) => type === ResourceType.BROKER)) security.reload();
+  });
+}
+
+function writeAppliedStores(path: string, stores: AppliedStores): void {
+  if (Object.keys(stores.settings).length === 0) return rmSync(path, { force: true });
+  writeFileSync(`${path}.next`, JSON.stringify(stores), { flush: true });
+  renameSync(`${path}.next`, path);
+}
