@@ -15,7 +15,7 @@
 // plan/      Reassignments: plan-request.ts, validate-reassignments.ts, throttle.ts, and their files in
 //            parse-assignments.ts. Offset resets: plan-reset.ts. Decommissions: decommission.ts. Restores of tiered
 //            topics: plan-restore.ts. Adoption by a mirror: plan-adoption.ts. Moves between log directories:
-//            log-dir-moves.ts.
+//            log-dir-moves.ts. What a plan cannot see: hidden-replicas.ts. Users and roles: change-users.ts.
 // records/   The JSON lines of `consume` and `produce`: json-record.ts, kcat-record.ts. Schema ids: encode-record.ts.
 // text/      Parsing times (time.ts), formatting sizes and durations, and quoting for a shell (shell-word.ts).
 
@@ -36,7 +36,7 @@ export { consequencesOf } from './applications/consequences.ts';
 export { describeApplication, listApplications } from './applications/describe-applications.ts';
 export { balanceReport } from './describe/balance-report.ts';
 export { BrokerLoads } from './describe/broker-loads.ts';
-export { aclAsOptions, type ExplainedAccess, explainAccess, listUsers } from './describe/describe-access.ts';
+export { aclAsOptions, type ExplainedAccess, explainAccess, listRoles, listUsers } from './describe/describe-access.ts';
 export { describeQuorum, describeSettings } from './describe/describe-cluster.ts';
 export { describedGroup } from './describe/describe-group.ts';
 export { mirrorRow, mirrorTopicRow } from './describe/describe-mirrors.ts';
@@ -70,10 +70,12 @@ export { HttpError, invalidRequest, rowError, toHttpError } from './http-error.t
 export { changelogOf, JobIndex, type JobLog, noScheduler, type RunOutcome } from './jobs/job-index.ts';
 export { pushChange, unwrapJob, waitingJob } from './jobs/job-record.ts';
 export { cancelJob, isApplied, requestsOf, runJob } from './jobs/job-requests.ts';
+export { changeMembers, removeUserWithRoles } from './plan/change-users.ts';
 export { type ClusterLayout, checkBrokers, readLayout } from './plan/cluster-layout.ts';
 export { copyProgress, plannedRows } from './plan/copy-progress.ts';
 export { DecommissionWatch, decommission } from './plan/decommission.ts';
 export { drainedAmong, markDrainedBrokers, pinsReplicas } from './plan/drained-brokers.ts';
+export { unevenBalance, unfinishedDrains } from './plan/hidden-replicas.ts';
 export { LogDirLayout } from './plan/log-dir-layout.ts';
 export { planLogDirMoves, startLogDirMoves } from './plan/log-dir-moves.ts';
 export { parseAssignments, parsePlan } from './plan/parse-assignments.ts';

@@ -100,3 +100,32 @@ describe('bad input changes nothing', () => {
     expect(await admin.listAcls()).toEqual(before);
   });
 });
+
+test("a mistyped name does not pass for a revocation, and the roles in the brokers' files count", async () => {
+  await using own = await startCluster({ brokers: 1, settings: { 'role.members': 'fin:ann,fin:bo' } });
+  const remove = (line: string) => moldau(`users remove ${line}`.split(' '), '', own.bootstrap);
+  expect(await remove('ann --role fni')).toMatchObject({ code: 2, stderr: expect.stringContaining('a member of fin') });
+  expect((await remove('anm --role fin')).code).toBe(2);
+  expect((await remove('ann')).code).toBe(0);
+  expect(await (await own.client()).admin.listRoles()).toEqual([{ name: 'fin', members: ['bo'] }]);
+});
+
+test('doctor fails if it may not describe every topic, and prints JSON although the bundle is denied', async () => {
+  const settings = { 'authorizer.class.name': 'moldau', 'allow.everyone.if.no.acl.found': true };
+  await using own = await startCluster({ brokers: 1, settings });
+  const client = await own.client();
+  await client.admin.createTopic({ name: 'hidden', partitions: 2 });
+  const principal = 'User:ANONYMOUS';
+  await client.admin.addAcls([
+    { principal, permission: 'deny', operation: 'describe', resourceType: 'topic', resourceName: 'hidden' },
+    { principal, operation: 'describe', resourceType: 'cluster' },
+  ]);
+  const { code, stdout } = await moldau(
+    'doctor --production --json --bundle unwritten.tgz'.split(' '),
+    '',
+    own.bootstrap,
+  );
+  const { problems, bundle } = JSON.parse(stdout);
+  expect([code, bundle]).toEqual([1, null]);
+  expect(problems).toContainEqual(expect.stringContaining('topics that you may not describe, with 2 replicas'));
+});

@@ -1,4 +1,5 @@
 import { type Cluster, connect } from '@moldau/client';
+import { throttle } from '@moldau/operations';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { systemOffload } from '../../../packages/server/src/io/process/offload.ts';
@@ -209,4 +210,43 @@ test('roles, ACLs and quotas can be managed, and the audit log names the user', 
   expect(text).not.toContain('-secret');
   await admin.json('DELETE users/clerk');
   expect((await clerk.send('GET session')).status).toBe(401);
+});
+
+test('concurrent changes of different roles all take effect, and a removed user loses its roles', async () => {
+  const put = (role: string, ...members: string[]) => admin.json(`PUT roles/${role}`, { members });
+  const roles = async () => (await admin.json('GET roles')).roles;
+  await newUser('ann');
+  await Promise.all([put('fin', 'sam', 'ann'), put('dev', 'sam', 'bo')]);
+  await Promise.all([put('fin', 'ann'), put('dev', 'bo')]);
+  const dev = { role: 'dev', members: ['bo'] };
+  expect(await roles()).toEqual([dev, { role: 'fin', members: ['ann'] }]);
+  await admin.json('DELETE users/ann');
+  expect(await roles()).toEqual([dev]);
+  await admin.json('DELETE users/bo'); // It has a role, but no password.
+  expect([await roles(), (await admin.send('DELETE users/bo')).status]).toEqual([[], 404]);
+});
+
+test('a drain and the overview say what they leave out, because the user may not describe it', async () => {
+  const operator = await newUser('operator', allow('operator', 'alter', 'cluster'));
+  const plan = await operator.json('POST reassignments/plan', { drain: [1] });
+  const leaves = expect.stringMatching(/^the plan leaves \d+ of the replicas on broker 1/);
+  expect(plan).toMatchObject({ reassignments: [], notes: [leaves], hiddenReplicas: [{}, {}] });
+  expect((await operator.json('POST reassignments/plan', { balance: [2] })).notes).toContainEqual(leaves);
+  expect(await operator.json('POST reassignments', { ...plan, drain: [1] })).toMatchObject({ error: { what: leaves } });
+  await client.admin.alterBalancer({ undrain: [1] });
+  expect((await operator.send('GET cluster')).text).toContain('topics that you may not describe');
+  expect((await admin.send('GET cluster')).text).not.toContain('topics that you may not describe');
+});
+
+test('two throttles that start at once both list their replicas', async () => {
+  const move = (partition: number) => ({ topic: 'web', partition, target: [1, 2], adding: [2], removing: [] });
+  await Promise.all([0, 1].map((partition) => throttle(client, [move(partition)], 1e6)));
+  const { entries } = await admin.json('GET configs/topic/web');
+  const value = expect.stringMatching(/^(?:0:2,1:2|1:2,0:2)$/);
+  expect(entries).toContainEqual(expect.objectContaining({ name: 'follower.replication.throttled.replicas', value }));
+});
+
+test('a connection limit that a node could not read is rejected', async () => {
+  const set = { 'max.connections.per.ip.overrides': '10.0.0.1:5,10.0.0.2=5' };
+  expect((await admin.send('PATCH configs/broker', { set })).text).toContain("write '10.0.0.2=5' as address:count");
 });

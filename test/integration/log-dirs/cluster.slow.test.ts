@@ -5,6 +5,7 @@ import type { Cluster } from '@moldau/client';
 import { expect, test } from 'vitest';
 import { startReady } from '../../kit/clusters/node-process.ts';
 import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
+import { HttpClient } from '../../kit/http-client.ts';
 import { Ledger } from '../../kit/load/ledger.ts';
 import { NumberedLoad } from '../../kit/load/numbered-load.ts';
 import { verify } from '../../kit/load/verify.ts';
@@ -177,7 +178,7 @@ test('reassign list, cancel and wait cover the moves between log directories', a
   await using nodes = new ProcessCluster();
   const node = await nodes.add(1, {});
   const [a, b] = [`${node.dir}-a`, `${node.dir}-b`];
-  node.configure({ 'metadata.log.dir': node.dir, 'log.dirs': `${a},${b}` });
+  node.configure({ 'metadata.log.dir': node.dir, 'log.dirs': `${a},${b}`, 'console.access': 'open' });
   await startReady(node);
   const client = await nodes.connect([node]);
   const cli = (words: string) => moldau(words.split(' '), '', node.client);
@@ -202,6 +203,12 @@ test('reassign list, cancel and wait cover the moves between log directories', a
     expect((await cli('reassign list')).stdout).toBe('no reassignment is in progress\n');
     expect(await replicasIn(client, to)).not.toContain('web-0');
   }
+
+  await start();
+  expect(await new HttpClient(node.http).json('DELETE reassignments', {})).toEqual({
+    results: [{ topic: 'web', partition: 0 }],
+  });
+  expect((await cli('reassign list')).stdout).toBe('no reassignment is in progress\n');
 
   await start();
   const waited = cli('reassign wait').then(async ({ code }) => [code, await replicasIn(client, from)]);

@@ -60,11 +60,17 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
   const { problems, warnings, survey } = args.production ? withChecklist(examination) : examination;
   const lines = [...problems, ...warnings.map((warning) => `warning: ${warning}`)];
   for (const line of lines.length === 0 ? ['nothing found'] : lines) print(line);
-  if (args.bundle !== undefined) {
-    if (typeof survey === 'string') throw new CommandFailure('failed', `no bundle was written: ${survey}; ${AS_NODE}`);
-    (args.json ? printNotice : printLine)(writeBundle(args.bundle, survey, output, new Date()));
+  let bundle: string | null = null;
+  try {
+    if (args.bundle !== undefined) {
+      if (typeof survey === 'string')
+        throw new CommandFailure('failed', `no bundle was written: ${survey}; ${AS_NODE}`);
+      (args.json ? printNotice : printLine)(writeBundle(args.bundle, survey, output, new Date()));
+      bundle = args.bundle;
+    }
+  } finally {
+    if (args.json) printJson({ problems, warnings, bundle });
   }
-  if (args.json) printJson({ problems, warnings, bundle: args.bundle ?? null });
   return problems.length === 0 ? 0 : Exit.failed;
 }
 

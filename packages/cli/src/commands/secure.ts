@@ -36,6 +36,7 @@ export const help: Help = {
     "The folder `security` holds `ca.pem`, `ca.key`, each node's key and certificate in `node-N.pem`, " +
       '`admin.password`, `prometheus.password` and `kcat.conf`. Only their owner can read the files with a ' +
       'key or a password.',
+    'Change those passwords with `moldau users add NAME --dir DIR`, which updates these files and `admin.properties`.',
     "A node's certificate is valid for two years, for its hosts in `cluster.json`.",
     'The console port of `moldau up` stays plain HTTP on loopback, and requires the same login.',
   ],

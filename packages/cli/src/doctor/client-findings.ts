@@ -26,11 +26,14 @@ import {
 import { applicationLookup } from '../client/application-lookup.ts';
 import { hasQuorum } from '../client/has-quorum.ts';
 import { unreachableBrokers } from '../client/unreachable-brokers.ts';
+import { countHiddenReplicas } from './count-hidden-replicas.ts';
 import { examineBroker } from './examine-broker.ts';
 
 /** The timeout of each check. It is long enough for a controller election to finish. */
 const TIMEOUT_MS = 5000;
 const QUEUES_AT_ONCE = 16;
+const MAYBE_HIDDEN =
+  'only the topics that you may describe were checked: without Describe on the cluster, it is unknown whether there are others';
 
 /** The checks that a client can make. A cluster may be insecure on purpose, so security findings are only warnings. */
 export async function clientFindings(cluster: Cluster, print: (line: string) => void): Promise<Findings> {
@@ -50,7 +53,9 @@ export async function clientFindings(cluster: Cluster, print: (line: string) => 
   const applications = names.some(marksApplication) ? applicationWarnings(cluster) : [];
   // A failure is ignored here, because its cause, such as an unreachable broker, is reported separately.
   const throttled = await throttledTopics(cluster, names, { timeoutMs: TIMEOUT_MS }).catch(() => []);
-  const findings = findingsOf({ hasController, brokers, lost, survey, disks, throttled }).map(findingLine);
+  const hiddenReplicas = hasController ? await countHiddenReplicas(cluster, topics, TIMEOUT_MS) : 0;
+  const health = { hasController, brokers, lost, survey, disks, throttled, hiddenReplicas: hiddenReplicas ?? 0 };
+  const findings = findingsOf(health).map(findingLine);
   if (hasController) pushAll(findings, await balancerFindings(cluster));
   // Older brokers lack the method, and a missing permission is reported with the brokers' settings.
   const described = await cluster.admin.describeMirrors({ timeoutMs: TIMEOUT_MS }).catch(() => []);
@@ -74,6 +79,7 @@ export async function clientFindings(cluster: Cluster, print: (line: string) => 
   const warnings = [
     ...(hasController ? await voterFindings(cluster) : []),
     ...(hasLeaderImbalance(survey) ? [`${what}: run ${command}`] : []),
+    ...(hiddenReplicas === undefined ? [MAYBE_HIDDEN] : []),
     ...mirrors.warnings,
     ...storage.warnings,
     ...(await blocked),

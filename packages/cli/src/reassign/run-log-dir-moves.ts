@@ -45,7 +45,7 @@ export async function listLogDirMoves(
     printNotice(`warning: a broker's moves between log directories are left out: ${problem}`);
   return {
     moves: running.map(({ from, ...move }) => ({ ...move, state: 'moving', error: null })),
-    reversals: running.map(({ from, ...move }) => ({ ...move, path: from })),
+    reversals: layout.reversals(),
     isComplete: problems.length === 0,
   };
 }

@@ -14,6 +14,8 @@ import {
   type ReassignmentRow,
   readLayout,
   throttle,
+  unevenBalance,
+  unfinishedDrains,
   validateReassignments,
 } from '@moldau/operations';
 import { connectOptions } from '../client/connect-options.ts';
@@ -56,12 +58,9 @@ export async function runPlan(
 ): Promise<number> {
   const layout = await readLayout(cluster);
   const exitCode = await runOn(cluster, layout, request, args, logDirs);
-  const drained = request.kind === 'drain' ? layout.brokers.filter(({ id }) => request.brokers.includes(id)) : [];
-  const unfinished = drained.filter(({ hiddenReplicas }) => hiddenReplicas);
-  for (const { id, hiddenReplicas } of unfinished)
-    printNotice(
-      `moldau: the plan leaves ${hiddenReplicas} of the replicas on broker ${id}, because their topics are new or you may not describe them; run it again as a user with Describe on all topics`,
-    );
+  for (const note of unevenBalance(layout, request)) printNotice(`warning: ${note}`);
+  const unfinished = unfinishedDrains(layout, request);
+  for (const line of unfinished) printNotice(`moldau: ${line}`);
   return unfinished.length > 0 ? Exit.failed : exitCode;
 }
 

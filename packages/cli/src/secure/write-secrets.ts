@@ -14,7 +14,7 @@ import { hostname, networkInterfaces } from 'node:os';
 import { dirname } from 'node:path';
 import { splitAddress } from '@moldau/core';
 import type { ClusterNode } from '../cluster/cluster-file.ts';
-import { ADMIN, type SecurityStage, securityFiles } from '../cluster/security-files.ts';
+import { ADMIN, PROMETHEUS, type SecurityStage, securityFiles } from '../cluster/security-files.ts';
 import { CommandFailure } from '../command-failure.ts';
 import { type KeyAndCertificate, newAuthority, newCertificate } from './certificates.ts';
 
@@ -38,7 +38,17 @@ export function writeCertificates(directory: string, nodes: readonly ClusterNode
 export function passwordOf(directory: string, user: string): string {
   const file = securityFiles(directory).password(user);
   if (!existsSync(file)) replace(file, randomBytes(24).toString('hex'), OWNER_ONLY);
-  return readFileSync(file, 'utf8').trim();
+  return readFileSync(file, 'utf8').replace(/\r?\n$/, '');
+}
+
+/** Replaces the stored password of a user that `moldau secure` created. Returns the files that it has changed. */
+export function replacePassword(directory: string, user: string, password: string): string[] {
+  const files = securityFiles(directory);
+  if (![ADMIN, PROMETHEUS].includes(user) || !existsSync(files.password(user))) return [];
+  replace(files.password(user), password, OWNER_ONLY);
+  if (user !== ADMIN) return [files.password(user)];
+  writeClientFiles(directory);
+  return [files.password(user), files.admin, files.kcat];
 }
 
 /** Writes one settings file for Kafka's tools and `moldau`, and one for librdkafka, whose setting names differ. */
@@ -47,13 +57,18 @@ export function writeClientFiles(directory: string): void {
   const password = passwordOf(directory, ADMIN);
   const common = ['security.protocol=SASL_SSL', 'sasl.mechanism=SCRAM-SHA-512'];
   const java = [
-    `sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="${ADMIN}" password="${password}";`,
+    `sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="${ADMIN}" password="${asProperty(password.replace(/["\\]/g, '\\$&'))}";`,
     'ssl.truststore.type=PEM',
-    `ssl.truststore.location=${authority.replace(/[^ -[\]-~]/g, (letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`)}`,
+    `ssl.truststore.location=${asProperty(authority)}`,
   ];
   const librdkafka = [`sasl.username=${ADMIN}`, `sasl.password=${password}`, `ssl.ca.location=${authority}`];
   replace(admin, `${[...common, ...java].join('\n')}\n`, OWNER_ONLY);
   replace(kcat, `${[...common, ...librdkafka].join('\n')}\n`, OWNER_ONLY);
+}
+
+/** Escapes backslashes and all that is not printable ASCII, for a Java properties file. */
+function asProperty(text: string): string {
+  return text.replace(/[^ -[\]-~]/g, (letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
 export function writeStage(directory: string, stage: Exclude<SecurityStage, 'open'>): void {

@@ -72,7 +72,7 @@ export const clusterRoutes: readonly Route[] = [
 const watchOf = perNode((node: ConsoleNode) => new HealthMonitor(node.clock));
 
 export async function clusterSummary({ node, user }: UserContext): Promise<ClusterSummary> {
-  const [{ counts, survey, throttled }, stats, stuckGroups, gone] = await Promise.all([
+  const [{ counts, survey, throttled, hiddenReplicas }, stats, stuckGroups, gone] = await Promise.all([
     visibleCluster({ node, user }),
     nodeStatsOf(node).glance(),
     findStuckGroups({ node, user }),
@@ -92,6 +92,7 @@ export async function clusterSummary({ node, user }: UserContext): Promise<Clust
     lost: [],
     survey,
     throttled,
+    hiddenReplicas: hiddenReplicas.values().reduce((sum, count) => sum + count, 0),
     clusterDirectory: node.clusterDirectory,
     disks: responding.map(({ nodeId: broker, diskTotalBytes: totalBytes, diskUsableBytes: usableBytes }) => {
       return { broker, path: '', totalBytes, usableBytes };

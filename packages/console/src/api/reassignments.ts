@@ -6,7 +6,9 @@ import {
   type AppliedThrottle,
   clearThrottle,
   copyProgress,
+  HttpError,
   invalidRequest,
+  LogDirLayout,
   MIN_THROTTLE_RATE,
   markDrainedBrokers,
   parseAssignments,
@@ -23,6 +25,8 @@ import {
   THROTTLE_RATE_SETTINGS,
   THROTTLE_REPLICA_SETTINGS,
   throttle,
+  unevenBalance,
+  unfinishedDrains,
 } from '@moldau/operations';
 import { Rates } from '../cache/rates.ts';
 import { brokersOf, topicNamed, visibleCluster } from '../cache/visible-cluster.ts';
@@ -32,6 +36,7 @@ import type { ConsoleUser } from '../console-user.ts';
 import { connectAs } from '../forwarding.ts';
 import { perNode } from '../per-node.ts';
 import { sleepAtMost, slicerOf, whenAborted } from '../time-slicer.ts';
+import { FAN_OUT_TIMEOUT_MS } from './cluster.ts';
 import { longJson } from './long-json.ts';
 import {
   list,
@@ -120,11 +125,24 @@ async function plan(context: RequestContext): Promise<unknown> {
   await check(node, moves);
   const reassignments = await inBatches(moves, (part) => plannedRows(cluster, part));
   const logDirMoves = await planLogDirMoves(cluster, logDirs, moves);
+  const hidden = await withHiddenReplicas(context);
+  const notes = [...unfinishedDrains(hidden, request), ...unevenBalance(hidden, request), ...planned.notes];
+  const hiddenReplicas = hidden.brokers.flatMap(({ id, hiddenReplicas: count }) =>
+    count ? { broker: id, count } : [],
+  );
   return longJson(node, {
     reassignments,
     logDirMoves: logDirMoves.length > 0 ? logDirMoves : undefined,
-    notes: planned.notes.length > 0 ? planned.notes : undefined,
+    notes: notes.length > 0 ? notes : undefined,
+    hiddenReplicas: hiddenReplicas.length > 0 ? hiddenReplicas : undefined,
   });
+}
+
+async function withHiddenReplicas({ node, user }: UserContext): Promise<Pick<ClusterLayout, 'brokers'>> {
+  const { hiddenReplicas } = await visibleCluster({ node, user });
+  return {
+    brokers: brokersOf(node).map((broker) => ({ ...broker, hiddenReplicas: hiddenReplicas.get(broker.id) ?? 0 })),
+  };
 }
 
 function tieringOf({ image }: ConsoleNode): ClusterLayout['tiering'] {
@@ -201,12 +219,14 @@ const logDirMove = object({
   error: optional(nullable(text)),
 });
 
-async function startReassignments({ node, user, cluster, body }: RequestContext): Promise<ReassignmentResults> {
+async function startReassignments(context: RequestContext): Promise<ReassignmentResults> {
+  const { node, user, cluster, body } = context;
   const given = readBody(body, {
     reassignments: list(rowOfPlan),
     logDirMoves: optional(list(logDirMove)),
     throttle: optional(bytesPerSecond),
     notes: optional(list(text)),
+    hiddenReplicas: optional(list(object({ broker: whole(0), count: whole(0) }))),
     drain: optional(ids),
     balance: optional(balance),
     topic: optional(topicNames),
@@ -230,13 +250,17 @@ async function startReassignments({ node, user, cluster, body }: RequestContext)
   const goal = brokerGoal(given);
   if (goal !== undefined) await markDrainedBrokers(cluster, { brokers: brokersOf(node) }, goal);
   else await pinInPlace(cluster, { partitions: [] }, namedInPlace({ node, user }, wanted, given), moves);
-  if (moves.length === 0) return await withLogDirMoves(node, cluster, [], dirMoves);
+  const unfinished = goal === undefined ? [] : unfinishedDrains(await withHiddenReplicas(context), goal);
+  const left = rowError(
+    unfinished.length > 0 ? new HttpError(403, 'TOPIC_AUTHORIZATION_FAILED', unfinished.join('; ')) : undefined,
+  );
+  if (moves.length === 0) return { ...(await withLogDirMoves(node, cluster, [], dirMoves)), ...left };
   let applied: AppliedThrottle | undefined;
   try {
     if (given.throttle !== undefined) applied = await applyThrottle(node, cluster, moves, given.throttle);
     const targets = moves.map(({ topic, partition, target: replicas }) => ({ topic, partition, replicas }));
     const results = await cluster.admin.alterPartitionReassignments(targets, { pin: goal === undefined });
-    return await withLogDirMoves(node, cluster, results, dirMoves);
+    return { ...(await withLogDirMoves(node, cluster, results, dirMoves)), ...left };
   } finally {
     void finishLater(node, user, moves, applied); // even on failure, a throttle may be left to remove
   }
@@ -369,10 +393,24 @@ async function throttleScope(node: ConsoleNode): Promise<{ readonly topics: read
 async function cancel({ node, cluster, body }: RequestContext): Promise<ReassignmentResults> {
   const { partitions } = readBody(body, { partitions: optional(list(place)) });
   const selected = partitions ?? (await cluster.admin.listPartitionReassignments());
+  const layout = await LogDirLayout.read(cluster, { timeoutMs: FAN_OUT_TIMEOUT_MS });
+  const named = partitions && new Set(partitions.map(partitionName));
+  const reversals = layout.reversals().filter((move) => named?.has(partitionName(move)) ?? true);
+  // These come first, because a canceled reassignment takes its new replicas away.
+  const reversed = await startLogDirMoves(cluster, reversals, (ms) => sleepAtMost(node, ms, node.closing));
   const targets = selected.map(({ topic, partition }) => ({ topic, partition, replicas: null }));
-  const results = targets.length === 0 ? [] : await cluster.admin.alterPartitionReassignments(targets);
+  const canceled = targets.length === 0 ? [] : await cluster.admin.alterPartitionReassignments(targets);
+  const results = new Map(canceled.map((result) => [partitionName(result), result]));
+  for (const move of reversals) {
+    const error = results.get(partitionName(move))?.error;
+    if (error === undefined || error.error === 'NO_REASSIGNMENT_IN_PROGRESS')
+      results.set(partitionName(move), { ...move, error: reversed.get(move) });
+  }
   const left = await removeThrottle(node, cluster).then(() => ({}), rowError);
-  return { results: results.map(({ topic, partition, error }) => ({ topic, partition, ...rowError(error) })), ...left };
+  return {
+    results: [...results.values()].map(({ topic, partition, error }) => ({ topic, partition, ...rowError(error) })),
+    ...left,
+  };
 }
 
 function throttleOf({ image }: ConsoleNode): Throttle {

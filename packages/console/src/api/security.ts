@@ -1,14 +1,17 @@
 import { placeholderInNewPassword, principalRemarks, pushAll } from '@moldau/core';
-import { ResourceType } from '@moldau/metadata';
+import { nodeSetting } from '@moldau/metadata';
 import type { AuditTrail, QuotaList, RoleList } from '@moldau/operations';
 import {
   aclProblem,
   aclWarnings,
+  changeMembers,
   explainAccess,
   invalidRequest,
+  listRoles,
   listUsers,
   quotaProblem,
   quotaWarning,
+  removeUserWithRoles,
 } from '@moldau/operations';
 import { methods } from '@moldau/rpc';
 import type { Acl, NewAcl, QuotaEntity, QuotaKey } from '@moldau/security';
@@ -40,7 +43,7 @@ export const securityRoutes: readonly Route[] = [
   },
   { method: 'PUT', path: 'users/:user', needs: needsAlter, handle: setUser },
   { method: 'DELETE', path: 'users/:user', needs: needsAlter, handle: removeUser },
-  { method: 'GET', path: 'roles', needs: ['describeConfigs', 'cluster'], handle: listRoles },
+  { method: 'GET', path: 'roles', needs: ['describeConfigs', 'cluster'], handle: roleList },
   { method: 'PUT', path: 'roles/:role', needs: needsAlter, handle: setRole },
   { method: 'GET', path: 'quotas', needs: ['describeConfigs', 'cluster'], handle: listQuotas },
   { method: 'PATCH', path: 'quotas', needs: ['alterConfigs', 'cluster'], handle: alterQuotas },
@@ -136,16 +139,25 @@ async function setUser({ node, cluster, params, body }: RequestContext): Promise
 
 async function removeUser({ node, cluster, params }: RequestContext): Promise<object> {
   const name = params.user!;
-  await cluster.admin.removeUser(name);
-  await waitForImage(node, () => node.image.credentials.of(name).length === 0);
+  const roles = () => memberships(node).flatMap(({ role, user }) => (user === name ? role : []));
+  await removeUserWithRoles(cluster.admin, name, roles());
+  await waitForImage(node, () => node.image.credentials.of(name).length + roles().length === 0);
   return { name };
 }
 
-async function listRoles({ cluster }: RequestContext): Promise<RoleList> {
-  return { roles: (await cluster.admin.listRoles()).map(({ name: role, members }) => ({ role, members })) };
+/** Reads the roles from this node's image, because a user who may change them need not have DescribeConfigs. */
+function memberships({ image, configuration }: RequestContext['node']): { role: string; user: string }[] {
+  return nodeSetting(image.configs, configuration, MEMBERS).map((pair) => {
+    const colon = pair.indexOf(':');
+    return { role: pair.slice(0, colon), user: pair.slice(colon + 1) };
+  });
 }
 
-/** Replaces all members of a role atomically. */
+async function roleList({ cluster }: RequestContext): Promise<RoleList> {
+  return { roles: (await listRoles(cluster)).map(({ name: role, members }) => ({ role, members })) };
+}
+
+/** Replaces all members of a role. */
 async function setRole({ node, cluster, params, body }: RequestContext): Promise<RoleList['roles'][number]> {
   const role = params.role!.replace(/^Role:/, '');
   const members = [...new Set(readBody(body, { members: list(text) }).members)];
@@ -156,19 +168,13 @@ async function setRole({ node, cluster, params, body }: RequestContext): Promise
     )
   )
     throw invalidRequest('each member of a role must be a user name, without User:, a comma or surrounding spaces');
-  const current = () => node.image.configs.of(ResourceType.BROKER, '').get(MEMBERS) ?? '';
-  const added = members.map((member) => `${role}:${member}`).filter((pair) => !current().split(',').includes(pair));
+  const current = () => new Set(memberships(node).flatMap((each) => (each.role === role ? each.user : [])));
+  const [before, wanted] = [current(), new Set(members)];
+  const added = Array.from(wanted.difference(before), (member) => `${role}:${member}`);
   const [unmatchable] = principalRemarks(MEMBERS, added.join()).filter(({ isCertain }) => isCertain);
   if (unmatchable !== undefined) throw invalidRequest(unmatchable.text);
-  const others = current()
-    .split(',')
-    .filter((pair) => pair.trim() !== '' && pair.split(':')[0]!.trim() !== role);
-  const all = [...others, ...members.map((member) => `${role}:${member}`)].join();
-  await cluster.admin.alterConfigs(
-    { type: 'broker', name: '' },
-    all === '' ? { remove: [MEMBERS] } : { set: { [MEMBERS]: all } },
-  );
-  await waitForImage(node, () => current() === all);
+  await changeMembers(cluster.admin, role, before, wanted);
+  await waitForImage(node, () => current().symmetricDifference(wanted).size === 0);
   return { role, members };
 }
 

@@ -29,6 +29,8 @@ export interface VisibleCluster {
   readonly counts: { readonly topics: number; readonly partitions: number };
   /** Topics that have an active reassignment throttle. */
   readonly throttled: readonly string[];
+  /** How many replicas of the other topics each broker has. */
+  readonly hiddenReplicas: ReadonlyMap<number, number>;
 }
 
 interface Viewer {
@@ -120,9 +122,15 @@ async function computeVisibleCluster({ node, user }: Viewer, offset: number): Pr
   const counts = { topics: 0, partitions: 0 };
   const hasRate = THROTTLE_RATE_SETTINGS.some((name) => image.configs.of(ResourceType.BROKER, '').has(name));
   const throttled: string[] = [];
+  const hiddenReplicas = new Map<number, number>();
   for (const topic of image.topics.values()) {
     if (slicer.isOver) await slicer.next();
-    if (!user.may('describe', 'topic', topic.name)) continue;
+    if (!user.may('describe', 'topic', topic.name)) {
+      await slicer.each(topic.partitions, ({ replicas }) => {
+        for (const id of replicas) hiddenReplicas.set(id, (hiddenReplicas.get(id) ?? 0) + 1);
+      });
+      continue;
+    }
     rows.push(rowOf(node, topic, active));
     if (!isInternalTopic(topic.name)) {
       counts.topics++;
@@ -137,7 +145,15 @@ async function computeVisibleCluster({ node, user }: Viewer, offset: number): Pr
       survey.add(topic.name, partition, isShort ? effectiveMinInsyncReplicas(image, topic.name, partition) : 1);
     }
   }
-  return { offset, topics: await sortByName(slicer, rows, ({ name }) => name), loads, survey, counts, throttled };
+  return {
+    offset,
+    topics: await sortByName(slicer, rows, ({ name }) => name),
+    loads,
+    survey,
+    counts,
+    throttled,
+    hiddenReplicas,
+  };
 }
 
 function activeAmong(brokers: ClusterDescription['brokers']): number {

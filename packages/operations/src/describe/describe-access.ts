@@ -1,15 +1,35 @@
-import type { AccessExplanation, Cluster } from '@moldau/client';
-import { MoldauError, principalProblem, userNameDoubt } from '@moldau/core';
+import type { AccessExplanation, Cluster, Role } from '@moldau/client';
+import { listOf, MoldauError, principalProblem, userNameDoubt } from '@moldau/core';
 import { type Acl, aclFromWords, aclInWords, type NewAcl } from '@moldau/security';
 import type { UserList } from '../shapes/index.ts';
 import { printable } from '../text/printable.ts';
 import { shellWord } from '../text/shell-word.ts';
 import { nearMatches } from './near-matches.ts';
 
+/** Lists the roles in effect. Until `role.members` is set dynamically, those are the ones in the brokers' files. */
+export async function listRoles({ admin }: Cluster): Promise<Role[]> {
+  const dynamic = await admin.listRoles();
+  if (dynamic.length > 0) return dynamic;
+  const { brokers } = await admin.metadata({ topics: [] });
+  const found = new AbortController();
+  const described = brokers
+    .filter(({ state }) => state === 'active')
+    .map(({ id }) => admin.describeConfigs([{ type: 'broker', name: String(id) }], { signal: found.signal }));
+  const [broker] =
+    described.length === 0 ? [] : await Promise.any(described).catch(({ errors }) => Promise.reject(errors[0]));
+  found.abort();
+  if (broker?.error !== undefined) throw broker.error;
+  const pairs = listOf(broker?.entries.find(({ name }) => name === 'role.members')?.value ?? '').toSorted();
+  return Array.from(
+    Map.groupBy(pairs, (pair) => pair.split(':')[0]!),
+    ([name, its]) => ({ name, members: its.map((pair) => pair.slice(name.length + 1)) }),
+  );
+}
+
 /** Lists the SCRAM users. Roles are a cluster setting, so they are null for a caller that may not describe configs. */
 export async function listUsers(cluster: Cluster): Promise<UserList> {
   const listed = await cluster.admin.listUsers();
-  const roles = await cluster.admin.listRoles().catch((error) => {
+  const roles = await listRoles(cluster).catch((error) => {
     if (error instanceof MoldauError && error.error === 'CLUSTER_AUTHORIZATION_FAILED') return undefined;
     throw error;
   });

@@ -1,4 +1,4 @@
-import type { StoppedPart } from '@moldau/core';
+import { counted, type StoppedPart } from '@moldau/core';
 import type { ClusterLayout } from '../plan/cluster-layout.ts';
 import type { Finding, FindingKind } from '../shapes/index.ts';
 import { formatByteSize } from '../text/byte-size.ts';
@@ -38,6 +38,8 @@ export interface ClusterHealth {
   readonly lost: readonly { readonly id: number; readonly address: string; readonly reason: string }[];
   readonly survey: PartitionSurvey;
   readonly disks: readonly Disk[];
+  /** The number of replicas that `survey` lacks, because the user may not describe their topics. */
+  readonly hiddenReplicas?: number;
   /** Topics that have a reassignment throttle. */
   readonly throttled?: readonly string[];
   /** The directory of a local cluster, for the `--dir` of suggested commands. */
@@ -65,6 +67,7 @@ export function findingsOf(health: ClusterHealth): Finding[] {
     ...nodeFindings(health),
     ...partitionFindings(health),
     ...(health.stoppedParts ?? []).flatMap(({ nodeId, parts }) => stoppedPartFindings(nodeId, parts)),
+    ...hiddenFindings(health),
     ...throttleFindings(health),
     ...certificateFindings(health),
     ...(watched ? observedFindings(watched, survey) : []),
@@ -169,6 +172,14 @@ function* partitionFindings(health: ClusterHealth): Generator<Finding> {
       command: 'moldau reassign balance',
       link: '#/moves/new',
     });
+}
+
+function* hiddenFindings({ hiddenReplicas = 0 }: ClusterHealth): Generator<Finding> {
+  if (hiddenReplicas === 0) return;
+  yield createFinding('warn', 'security', {
+    what: `topics that you may not describe, with ${counted(hiddenReplicas, 'replica')}, are not checked or counted`,
+    do: 'to check them, authenticate as a user with Describe on all topics',
+  });
 }
 
 /** Reports a leftover throttle. The process that starts a reassignment removes its throttle, unless it exits first. */

@@ -13,6 +13,8 @@ export interface ClusterLayout {
     /** How many of its replicas belong to topics that the client may not describe. */
     readonly hiddenReplicas?: number;
   }[];
+  /** Says why the brokers' `hiddenReplicas` are unknown. */
+  readonly hiddenUnknown?: string;
   /** The partitions of all topics, including internal ones. */
   readonly partitions: readonly CurrentPartition[];
   readonly tiering?: Tiering | undefined;
@@ -31,9 +33,9 @@ export function lacksStore(tiering: Tiering | undefined, broker: number, topic: 
 }
 
 export async function readLayout(cluster: Cluster): Promise<ClusterLayout> {
-  const [{ brokers, topics }, nodes, tiering] = await Promise.all([
+  const [{ brokers, topics }, { nodes, ...unknown }, tiering] = await Promise.all([
     cluster.admin.metadata({ internal: true }),
-    nodesIfVisible(cluster),
+    nodesOrReason(cluster),
     tieringIfVisible(cluster),
   ]);
   const partitions = topics.flatMap(({ name: topic, partitions }) =>
@@ -44,7 +46,18 @@ export async function readLayout(cluster: Cluster): Promise<ClusterLayout> {
     const visible = partitions.filter((partition) => partition.replicas.includes(broker.id)).length;
     return { ...broker, isCordoned: cordoned, hiddenReplicas: Math.max(0, replicas - visible) };
   };
-  return { brokers: brokers.map(withNode).sort((one, other) => one.id - other.id), partitions, ...tiering };
+  return { brokers: brokers.map(withNode).sort((one, other) => one.id - other.id), partitions, ...unknown, ...tiering };
+}
+
+/** A cluster that lacks the request has no way to count the replicas, so that is no failure. */
+async function nodesOrReason(cluster: Cluster): Promise<{ nodes: readonly NodeDescription[]; hiddenUnknown?: string }> {
+  try {
+    return { nodes: (await cluster.admin.describeNodes({ timeoutMs: 10_000 })).nodes };
+  } catch (error) {
+    if (!(error instanceof MoldauError)) throw error;
+    if (error.error === 'UNSUPPORTED_VERSION') return { nodes: [] };
+    return { nodes: [], hiddenUnknown: `the nodes could not be described (${error.message})` };
+  }
 }
 
 /** A broker that lacks the request has no tiered storage. Any other failure leaves the tiered topics unknown. */

@@ -41,6 +41,11 @@ export class LogDirLayout {
     );
   }
 
+  /** Returns the moves that cancel those in progress. */
+  reversals(): ReplicaLogDir[] {
+    return this.runningMoves().map(({ from, ...move }) => ({ ...move, path: from }));
+  }
+
   /** Says for each running broker whose directories are unknown why they are. */
   brokerProblems(): string[] {
     return [...this.#dirs.keys()].flatMap((broker) => this.brokerProblem(broker) ?? []);

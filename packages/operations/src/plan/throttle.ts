@@ -8,6 +8,7 @@ export const THROTTLE_REPLICA_SETTINGS = [
   'follower.replication.throttled.replicas',
 ];
 const everyBroker = { type: 'broker', name: '' } as const;
+const REWRITES_MAX = 10;
 
 /** In bytes per second. A lower rate is probably a number that lacks its unit, and the copy would never finish. */
 export const MIN_THROTTLE_RATE = 1000;
@@ -57,23 +58,14 @@ export async function throttle(
 ): Promise<AppliedThrottle> {
   const before = await readThrottles(cluster, scope);
   // Set the replica lists first. If this process exits here, they show that the rates belong to a reassignment.
-  for (const [topic, ofTopic] of Map.groupBy(reassignments, (reassignment) => reassignment.topic)) {
-    const name = (partition: number) => (id: number) => `${partition}:${id}`;
-    const sources = ofTopic.flatMap(({ partition, target, adding, removing }) =>
-      [...target.filter((id) => !adding.includes(id)), ...removing].map(name(partition)),
-    );
-    const copies = ofTopic.flatMap(({ partition, adding }) => adding.map(name(partition)));
-    const lists = [sources, copies].flatMap((replicas, side) => {
-      const present = before.byTopic.get(topic)?.get(THROTTLE_REPLICA_SETTINGS[side]!) ?? '';
-      if (present.includes('*') || replicas.length === 0) return [];
-      return [[THROTTLE_REPLICA_SETTINGS[side]!, [...new Set(listOf(present).concat(replicas))].join(',')]];
-    });
-    if (lists.length > 0)
-      await cluster.admin.alterConfigs({ type: 'topic', name: topic }, { set: Object.fromEntries(lists) });
-  }
+  let hasWritten = await listReplicas(cluster, reassignments, before);
   await cluster.admin.alterConfigs(everyBroker, {
     set: Object.fromEntries(THROTTLE_RATE_SETTINGS.map((name) => [name, String(rate)])),
   });
+  // A list is replaced as a whole, so a reassignment that starts at the same time can overwrite it.
+  const topics = [...new Set(reassignments.map(({ topic }) => topic))];
+  for (let round = 0; hasWritten && round < REWRITES_MAX; round++)
+    hasWritten = await listReplicas(cluster, reassignments, await readThrottles(cluster, { topics }));
   const ofOperator = operatorRates(before);
   const replaced = [...before.rates].filter(([name, value]) => ofOperator.includes(name) && Number(value) !== rate);
   return {
@@ -87,6 +79,31 @@ export async function throttle(
         `if that is not restored after the reassignment, run: moldau configs alter broker --set ${name}=${value}`,
     ),
   };
+}
+
+/** Adds the replicas of the reassignments to their topics' lists. Resolves to whether one was missing from `known`. */
+async function listReplicas(
+  cluster: Cluster,
+  reassignments: readonly Reassignment[],
+  known: Throttles,
+): Promise<boolean> {
+  let hasWritten = false;
+  for (const [topic, ofTopic] of Map.groupBy(reassignments, (reassignment) => reassignment.topic)) {
+    const name = (partition: number) => (id: number) => `${partition}:${id}`;
+    const sources = ofTopic.flatMap(({ partition, target, adding, removing }) =>
+      [...target.filter((id) => !adding.includes(id)), ...removing].map(name(partition)),
+    );
+    const copies = ofTopic.flatMap(({ partition, adding }) => adding.map(name(partition)));
+    const lists = [sources, copies].flatMap((replicas, side) => {
+      const present = new Set(listOf(known.byTopic.get(topic)?.get(THROTTLE_REPLICA_SETTINGS[side]!) ?? ''));
+      const all = present.union(new Set(replicas));
+      return present.has('*') || all.size === present.size ? [] : [[THROTTLE_REPLICA_SETTINGS[side]!, [...all].join()]];
+    });
+    if (lists.length === 0) continue;
+    await cluster.admin.alterConfigs({ type: 'topic', name: topic }, { set: Object.fromEntries(lists) });
+    hasWritten = true;
+  }
+  return hasWritten;
 }
 
 /**

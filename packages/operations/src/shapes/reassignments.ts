@@ -35,12 +35,14 @@ export interface ReassignmentList {
   readonly logDirMoves?: readonly LogDirMoveRow[];
   /** Warnings about a plan that is valid but may be unintended. */
   readonly notes?: readonly string[];
+  /** The replicas that the plan ignores, because the user may not describe their topics. Absent if there is none. */
+  readonly hiddenReplicas?: readonly { readonly broker: number; readonly count: number }[];
 }
 
 /** The response to `POST` and `DELETE reassignments`. */
 export interface ReassignmentResults {
   readonly results: readonly PartitionResult[];
-  /** Why the throttle could not be removed. */
+  /** Why the throttle could not be removed, or why a broker that was to be emptied keeps replicas. */
   readonly error?: Failure;
 }
 

@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { resolve } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import type { Cluster } from '@moldau/client';
 import { decodeText, type MoldauError, placeholderInNewPassword } from '@moldau/core';
@@ -7,6 +8,7 @@ import { isSameSecret, iterationsFault, passwordFault, userNameFault } from '@mo
 import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption, repeatable } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
+import { replacePassword } from '../../secure/write-secrets.ts';
 import { printJson, printNotice } from '../../terminal/print.ts';
 import { promptPassword } from '../../terminal/prompt-password.ts';
 
@@ -33,6 +35,7 @@ export const help: Help = {
     'The command creates a user or replaces its password, for both SCRAM mechanisms at once.',
     'It prompts for the password, or reads it from a pipe in UTF-8, UTF-16 or Latin-1. `--generate` prints the ' +
       'password only once.',
+    'With `--dir`, a new password of admin or prometheus is also written to the files of `moldau secure`.',
   ],
   examples: [['Create a user with a generated password and a role', 'moldau users add alice --generate --role ops']],
 };
@@ -49,9 +52,12 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
   await using cluster = await connectMoldau('moldau users', args);
   const generated = args.generate ? randomBytes(GENERATED_BYTES).toString('base64url') : undefined;
   const replaced = !args.keepPassword && (await hasPassword(cluster, name));
-  if (!args.keepPassword) await cluster.admin.setUser(name, generated ?? (await givenPassword(name)), { iterations });
+  const password = args.keepPassword ? undefined : (generated ?? (await givenPassword(name)));
+  if (password !== undefined) await cluster.admin.setUser(name, password, { iterations });
   // Print the password first, so that it is not lost if changing the roles fails.
   if (!args.json && generated !== undefined) process.stdout.write(`${generated}\n`);
+  if (password !== undefined && args.dir !== undefined && args.bootstrap === undefined)
+    for (const file of replacePassword(resolve(args.dir), name, password)) printNotice(`${file} has the new password`);
   await cluster.admin.alterRoles(name, { add: roles });
   if (args.json) return printJson({ name, roles, replaced, ...(generated !== undefined && { password: generated }) });
   if (replaced) printNotice(`${name} already existed: its password was replaced, and its connections were closed`);

@@ -219,7 +219,18 @@ function PlanPreview({
   throttle: number | undefined;
 }) {
   const reassignments = plan.reassignments;
-  if (reassignments.length === 0) return <p>No partition needs to be reassigned.</p>;
+  const notes = plan.notes?.map((note) => (
+    <p key={note}>
+      <State is="warn">{sentence(note)}</State>
+    </p>
+  ));
+  if (reassignments.length === 0)
+    return (
+      <>
+        <p>No partition {plan.hiddenReplicas && 'that you may describe '}needs to be reassigned.</p>
+        {notes}
+      </>
+    );
   const total = reassignments.reduce((sum, { bytesLeft }) => sum + (bytesLeft ?? 0), 0);
   const takes =
     throttle === undefined
@@ -229,7 +240,7 @@ function PlanPreview({
     const after = reassignments.reduce(
       (sum, reassignment) =>
         sum + Number(reassignment.adding.includes(id)) - Number(reassignment.removing.includes(id)),
-      replicas,
+      replicas + (plan.hiddenReplicas?.find(({ broker }) => broker === id)?.count ?? 0),
     );
     return `${id} hosts ${after === 0 ? 'nothing' : count(after)}`;
   };
@@ -249,11 +260,7 @@ function PlanPreview({
         </strong>{' '}
         Afterward, broker {brokers.map(holds).join(', ')}.
       </p>
-      {plan.notes?.map((note) => (
-        <p key={note}>
-          <State is="warn">{sentence(note)}</State>
-        </p>
-      ))}
+      {notes}
       <TooLow reassignments={reassignments} limit={throttle} />
       <div class="bounded">
         <Table label="Plan" rows={reassignments} keyOf={partitionName} columns={columns} />

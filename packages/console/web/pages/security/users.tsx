@@ -113,7 +113,7 @@ function RemoveUser({ name, onClose }: { name: string; onClose: () => void }) {
       isMade={async () => (await callApi<UserList>('GET', 'users')).users.every((user) => user.name !== name)}
       onClose={onClose}
     >
-      <p>The user's connections are closed immediately. ACLs that name the user are kept.</p>
+      <p>The user's connections are closed immediately, and it loses its roles. ACLs that name the user are kept.</p>
     </ChangeDialog>
   );
 }
@@ -165,6 +165,16 @@ export function Roles() {
   );
 }
 
+/** Applies the edit to the role's present members, so that it does not undo a change made while the dialog was open. */
+async function saveMembers(role: string, shown: readonly string[], edited: readonly string[]): Promise<string> {
+  const { roles } = await callApi<RoleList>('GET', 'roles');
+  const present = roles.find((each) => each.role === role)?.members ?? [];
+  const kept = present.filter((user) => edited.includes(user) || !shown.includes(user));
+  const members = [...kept, ...edited.filter((user) => !shown.includes(user))];
+  await callApi('PUT', `roles/${named(role)}`, { members });
+  return `Role ${visible(role)} ${members.length === 0 ? 'was deleted' : 'was saved'}.`;
+}
+
 function Members({ known, roles, onClose }: { known: Role; roles: readonly Role[]; onClose: () => void }) {
   const [role, setRole] = useState(known.role);
   const [text, setText] = useState(known.members.join('\n'));
@@ -179,11 +189,7 @@ function Members({ known, roles, onClose }: { known: Role; roles: readonly Role[
       fault={isTaken ? { what: `Role ${role} exists`, do: 'choose another name, or change its members' } : undefined}
       isReady={role !== '' && (known.role !== '' || members.length > 0)}
       command={['configs', 'alter', 'broker', '--set', `role.members=${setting}`]}
-      run={() =>
-        callApi('PUT', `roles/${named(role)}`, { members }).then(
-          () => `Role ${visible(role)} ${members.length === 0 ? 'was deleted' : 'was saved'}.`,
-        )
-      }
+      run={() => saveMembers(role, known.members, members)}
       isMade="it is safe to save the same members again"
       onClose={onClose}
     >
