@@ -74,7 +74,7 @@ test('a node restarts with the keystore that it was switched to, and doctor repo
   const next = join(nodes.directory, 'next.pem');
   copyFileSync(authorityOf(nodes).issue({ name: 'node-2', days: 9 }).keystore, next);
   const { serialNumber } = new X509Certificate(readFileSync(next));
-  const everywhere = ['clients', 'http', 'peer'].map((name) => [KEYSTORE.replace('clients', name), next]);
+  const everywhere = ['clients', 'http', 'ssl'].map((name) => [KEYSTORE.replace('clients', name), next]);
   expect(await alter('2', Object.fromEntries(everywhere))).toBeUndefined();
   await expect.poll(() => presentedSerial(2)).toBe(serialNumber);
   await nodes.servers.get(2)!.reloadCertificates();

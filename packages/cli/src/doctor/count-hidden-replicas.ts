@@ -12,7 +12,7 @@ export async function countHiddenReplicas(
   topics: readonly TopicDescription[],
   timeoutMs: number,
 ): Promise<number | undefined> {
-  const counts = new Set<number>();
+  let fewest = Number.POSITIVE_INFINITY;
   try {
     for (let sample = 0; sample < SAMPLES; sample++) {
       const { nodes } = await admin.describeNodes({ timeoutMs });
@@ -20,9 +20,9 @@ export async function countHiddenReplicas(
       const replicas = visible.flatMap(({ partitions }) => partitions.flatMap((partition) => partition.replicas));
       const count = nodes.reduce((sum, node) => sum + node.replicas, 0) - replicas.length;
       if (count <= 0) return 0;
-      counts.add(count);
+      fewest = Math.min(fewest, count);
     }
-    return Math.min(...counts);
+    return fewest;
   } catch (error) {
     if (!(error instanceof MoldauError)) throw error;
     return error.error === 'CLUSTER_AUTHORIZATION_FAILED' ? undefined : 0;

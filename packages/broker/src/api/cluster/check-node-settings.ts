@@ -1,14 +1,18 @@
 import { Errors, listenerRow } from '@moldau/core';
-import { type ConfigChange, ResourceType } from '@moldau/metadata';
+import { type ClusterImage, type ConfigChange, ResourceType } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
 import { AclResource, CLUSTER_NAME, Operation } from '@moldau/security';
 import type { ApiHandler } from '../../requests/api-handler.ts';
-import type { ApiBroker } from '../api-broker.ts';
 
 type SettingsChange = messages.peer.CheckSettingsRequest;
 
 /** Calls `done` with the reason why a node cannot apply the change, or with undefined if all affected nodes can. */
 export type CheckNodeSettings = (change: SettingsChange, done: (reason: string | undefined) => void) => void;
+
+interface CheckingBroker {
+  readonly image: ClusterImage;
+  readonly checkNodeSettings?: CheckNodeSettings | undefined;
+}
 
 /** The operation of IncrementalAlterConfigs that sets a value (KIP-339). */
 const SET = 0;
@@ -18,7 +22,7 @@ const SET = 0;
  * try that before `forwarding` passes the request on.
  */
 export function checkingNodeSettings<Call extends 'alterConfigs' | 'incrementalAlterConfigs'>(
-  broker: ApiBroker,
+  broker: CheckingBroker,
   forwarding: ApiHandler<Call>,
 ): ApiHandler<Call> {
   // The two requests differ only in a field that this passes on.
@@ -63,7 +67,11 @@ export function checkingNodeSettings<Call extends 'alterConfigs' | 'incrementalA
 }
 
 /** Returns the part of a change that concerns keystores and truststores, or undefined if there is none. */
-function storeChangeOf({ image }: ApiBroker, resource: ConfigChange, replacesAll: boolean): SettingsChange | undefined {
+function storeChangeOf(
+  { image }: CheckingBroker,
+  resource: ConfigChange,
+  replacesAll: boolean,
+): SettingsChange | undefined {
   const { resourceType, resourceName: scope, configs } = resource;
   if (resourceType !== ResourceType.BROKER) return undefined;
   const isStore = (name: string) => listenerRow(name)?.reloads === true;
