@@ -33,3 +33,51 @@ test('a file may have an edition, and an import that is missing', () => {
     message Pause { google.protobuf.Duration length = 1; }`;
   expect(decode(schema, '00 0a020803')).toEqual({ length: { seconds: 3n, nanos: 0n } });
 });
+
+const SYNTAXES = ['syntax = "proto3";', 'edition = "2023";'];
+
+test.each(SYNTAXES)('a type name resolves from the innermost scope outward, never inward: %s', (syntax) => {
+  const schema = `${syntax} package shop.v1;
+    message Order {
+      Status status = 1; Price price = 2; map<int32, Status> history = 3; Item item = 4; v1.Status full = 5;
+      message Item { Status status = 1; enum Status { UNKNOWN = 0; CANCELLED = 1; } message Price { bool free = 1; } }
+    }
+    enum Status { UNKNOWN = 0; PAID = 1; }
+    message Price { int32 cents = 1; }`;
+  expect(decode(schema, '00 0801 12020807 1a0408011001 22020801 2801')).toEqual({
+    status: 'PAID',
+    price: { cents: 7n },
+    history: { 1: 'PAID' },
+    item: { status: 'CANCELLED' },
+    full: 'PAID',
+  });
+});
+
+test.each(SYNTAXES)('a type of the own package hides one without a package: %s', (syntax) => {
+  const dependencies = [{ name: 'old.proto', schema: `${syntax} enum Status { OLD = 0; GONE = 1; }` }];
+  const schema = `${syntax} package shop; import "old.proto";
+    message Order { Status status = 1; .Status old = 2; } enum Status { NEW = 0; PAID = 1; }`;
+  const decoded = protobufDecoder({ schema, dependencies })(Buffer.from('08011001', 'hex'), false);
+  expect(decoded).toEqual({ status: 'PAID', old: 'GONE' });
+});
+
+test.each(SYNTAXES)('a message is chosen by its full name first, and never guessed: %s', (syntax) => {
+  const schema = `${syntax} package shop;
+    message Cart { message Item { int32 a = 1; } message Line { int32 b = 1; } }
+    message Order { message Line { int32 c = 1; } }
+    message Item { int32 d = 1; }`;
+  for (const name of ['Item', 'shop.Item']) expect(decode(schema, '0801', name)).toEqual({ d: 1n });
+  expect(decode(schema, '0801', 'Order.Line')).toEqual({ c: 1n });
+  expect(() => decode(schema, '0801', 'Line')).toThrow('Line may be shop.Cart.Line or shop.Order.Line');
+});
+
+test.each(['', 'import "missing.proto";'])('extensions, groups and built-in types have their names: %j', (more) => {
+  const schema = `package shop; import "google/protobuf/struct.proto"; ${more}
+    message Order { optional google.protobuf.Value v = 1; optional group GiftNote = 2 {} extensions 10 to 20; }
+    message Notes { message Inner { message Order { extensions 10 to 20; } } extend Order { optional int32 n = 10; } }`;
+  expect(decode(schema, '00 0a031a0178 1314 5007')).toEqual({
+    v: { string_value: 'x' },
+    giftNote: {},
+    '.shop.Notes.n': 7n,
+  });
+});

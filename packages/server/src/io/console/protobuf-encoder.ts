@@ -57,10 +57,9 @@ function messageBytes(type: Message, json: unknown, depth: number): Buffer {
   return Buffer.concat(fields);
 }
 
-/** protobufjs has `stringValue` in its copy of struct.proto, and the registry's parser has `string_value`. */
+/** Release 0.2.0 printed `stringValue` where struct.proto has `string_value`. */
 function otherName({ fullName }: Message, { name }: Field): string {
-  if (fullName !== '.google.protobuf.Value') return name;
-  return name.endsWith('_value') ? name.replace('_value', 'Value') : name.replace('Value', '_value');
+  return fullName === '.google.protobuf.Value' ? name.replace('_value', 'Value') : name;
 }
 
 function fieldBytes(field: Field, json: unknown, depth: number): Buffer[] {

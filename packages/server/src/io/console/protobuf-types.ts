@@ -1,4 +1,11 @@
-import { type DescField, type DescMessage, Linker, Presence, ScalarType } from '@moldau/schema-formats/protobuf';
+import {
+  type DescExtension,
+  type DescField,
+  type DescMessage,
+  Linker,
+  Presence,
+  ScalarType,
+} from '@moldau/schema-formats/protobuf';
 import type { SchemaSource } from '@moldau/schema-formats/shapes';
 import protobuf from 'protobufjs';
 
@@ -24,9 +31,13 @@ export interface Field
   readonly resolvedType: Message | Pick<protobuf.Enum, 'values' | 'valuesById'> | null | undefined;
 }
 
-interface Parsed {
+interface Messages {
   /** The top-level messages of the schema's own file. */
   readonly own: readonly Message[];
+  readonly all: readonly Message[];
+}
+
+interface Parsed extends Pick<Messages, 'own'> {
   readonly named: Message | undefined;
 }
 
@@ -34,60 +45,118 @@ export function isMessage(type: object | null | undefined): type is Message {
   return 'fieldsById' in Object(type);
 }
 
-/** protobufjs takes editions and missing imports, which the registry's parser rejects, but fails on some valid files. */
+/** The registry's parser follows protoc, but rejects editions and missing imports, which protobufjs takes. */
 export function parseMessages(files: ProtoFiles, message: string | undefined): Parsed {
+  const { own, all } = parseFiles(files);
+  return { own, named: message === undefined ? undefined : messageNamed(message, own, all) };
+}
+
+function parseFiles(files: ProtoFiles): Messages {
   try {
-    return parseWithLibrary(files, message);
+    return parseLikeRegistry(files);
   } catch (error) {
-    if (/^\s*edition\b/m.test(files.schema)) throw error;
-    return parseLikeRegistry(files, message);
+    try {
+      return parseWithLibrary(files);
+    } catch (libraryError) {
+      throw /^\s*edition\b/m.test(files.schema) ? libraryError : error;
+    }
   }
 }
 
-function parseWithLibrary({ schema, dependencies }: ProtoFiles, message: string | undefined): Parsed {
+/** Takes a full name, or the end of one. The schema's own messages come first, and of those the top-level ones. */
+function messageNamed(name: string, own: readonly Message[], all: readonly Message[]): Message {
+  const exact = all.find(({ fullName }) => fullName === name || fullName === `.${name}`);
+  if (exact !== undefined) return exact;
+  const nested = all.filter(({ fullName }) => own.some((outer) => fullName.startsWith(`${outer.fullName}.`)));
+  for (const among of [own, nested, all]) {
+    const found = among.filter(({ fullName }) => fullName.endsWith(`.${name}`));
+    if (found.length === 1) return found[0]!;
+    const names = found.map(({ fullName }) => fullName.slice(1));
+    if (found.length > 1) throw new Error(`${name} may be ${names.join(' or ')}, so give the full name`);
+  }
+  throw new Error(`no such type: ${name}`);
+}
+
+function parseWithLibrary({ schema, dependencies }: ProtoFiles): Messages {
   const root = new protobuf.Root();
   const parse = (file: string) => protobuf.parse(file, root, { keepCase: true }).imports ?? [];
+  const messages = () => declaredIn(root).filter((thing) => thing instanceof protobuf.Type);
   const imports = dependencies.flatMap((each) => parse(each.schema));
-  const before = new Set(messagesIn(root));
+  const before = new Set(messages());
   const names = new Set([...imports, ...parse(schema)]);
-  const own = messagesIn(root).filter((type) => !before.has(type));
-  for (const name of names) root.addJSON(protobuf.common.get(name)?.nested ?? {});
+  const own = messages().filter((type) => !before.has(type) && !(type.parent instanceof protobuf.Type));
+  for (const name of names) {
+    // protobufjs has `stringValue` where struct.proto has `string_value`.
+    const types = JSON.stringify(protobuf.common.get(name)?.nested ?? {});
+    root.addJSON(JSON.parse(types.replace(/"([a-z]+)Value"/g, '"$1_value"')));
+  }
+  qualifyNames(root);
   root.resolveAll();
-  return { own, named: message === undefined ? undefined : root.lookupType(message) };
+  return { own, all: messages() };
 }
 
-/** Includes the messages of nested packages. */
-function messagesIn(space: protobuf.NamespaceBase): protobuf.Type[] {
-  return space.nestedArray.flatMap((thing) => {
-    if (thing instanceof protobuf.Type) return thing;
-    return thing instanceof protobuf.Namespace ? messagesIn(thing) : [];
-  });
+/** Returns the packages, types and extensions at every depth. */
+function declaredIn(space: protobuf.NamespaceBase): protobuf.ReflectionObject[] {
+  return space.nestedArray.flatMap((thing) =>
+    thing instanceof protobuf.Namespace ? [thing, ...declaredIn(thing)] : thing,
+  );
 }
 
-function parseLikeRegistry({ schema, dependencies }: ProtoFiles, message: string | undefined): Parsed {
+/** protobufjs also looks for a relative name inside nested scopes, so it gets only full names. */
+function qualifyNames(root: protobuf.Root): void {
+  const declared = declaredIn(root);
+  const scopes = new Set(declared.flatMap((thing) => (thing instanceof protobuf.Field ? [] : thing.fullName)));
+  const isType = (thing: object) => thing instanceof protobuf.Type || thing instanceof protobuf.Enum;
+  const types = new Set(declared.filter(isType).map(({ fullName }) => fullName));
+  // The innermost scope that defines the first part of a name must define all of it.
+  const qualify = (name: string, field: protobuf.Field): string => {
+    const first = name.split('.', 1)[0]!;
+    let scope = first === '' ? null : field.parent;
+    while (scope && !(first === name ? types : scopes).has(`${scope.fullName}.${first}`)) scope = scope.parent;
+    const full = scope ? `${scope.fullName}.${name}` : name;
+    if (!types.has(full)) throw new Error(`${field.fullName.slice(1)} has the unknown type ${name}`);
+    return full;
+  };
+  const fields = declared.flatMap((thing) => (thing instanceof protobuf.Type ? thing.fieldsArray : thing));
+  for (const field of fields) {
+    if (!(field instanceof protobuf.Field) || field.declaringField) continue;
+    if (!Object.hasOwn(protobuf.types.basic, field.type)) field.type = qualify(field.type, field);
+    if (field.extend === undefined) continue;
+    // An extension joins its message when it is added.
+    const [parent, extend] = [field.parent!, qualify(field.extend, field)];
+    parent.remove(field);
+    parent.add(Object.assign(field, { extend }));
+  }
+}
+
+function parseLikeRegistry({ schema, dependencies }: ProtoFiles): Messages {
   const { file, registry } = new Linker(dependencies).link(schema);
   const types = [...registry].filter((type) => type.kind === 'message');
+  const extensions = Map.groupBy(
+    [...registry].filter((type) => type.kind === 'extension'),
+    ({ extendee }) => extendee,
+  );
   // The messages exist before their fields, which may form cycles.
   const messages = new Map(types.map((type) => [type, { name: type.name, fullName: `.${type.typeName}` } as Message]));
   const messageOf = (type: DescMessage) => messages.get(type)!;
   for (const type of types) {
-    const fieldsArray = type.fields.map((field) => fieldOf(field, field.message && messageOf(field.message)));
+    const fields = [...type.fields, ...(extensions.get(type) ?? [])];
+    const fieldsArray = fields.map((field) => fieldOf(field, field.message && messageOf(field.message)));
     const fieldsById = Object.fromEntries(fieldsArray.map((field) => [field.id, field]));
     Object.assign(messageOf(type), { fieldsArray, fieldsById, nestedArray: type.nestedMessages.map(messageOf) });
   }
-  const own = file.messages.map(messageOf);
-  if (message === undefined) return { own, named: undefined };
-  const named = [...file.messages, ...types].find(({ typeName }) => `..${typeName}`.endsWith(`.${message}`));
-  if (named === undefined) throw new Error(`no such type: ${message}`);
-  return { own, named: messageOf(named) };
+  return { own: file.messages.map(messageOf), all: [...messages.values()] };
 }
 
-function fieldOf(field: DescField, message: Message | undefined): Field {
+function fieldOf(field: DescField | DescExtension, message: Message | undefined): Field {
+  const delimited = 'delimitedEncoding' in field && field.delimitedEncoding;
+  // Groups and extensions have the names that protobufjs gives them.
+  const name = delimited ? message!.name.replace(/^./, (letter) => letter.toLowerCase()) : field.name;
   const values = field.enum?.values.map(({ name, number }) => [name, number] as const);
   const byId = values?.map(([name, number]) => [number, name]).reverse(); // The first alias wins.
   return {
     id: field.number,
-    name: field.name,
+    name: field.kind === 'extension' ? `.${field.typeName.slice(0, -name.length)}${name}` : name,
     type: field.scalar ? ScalarType[field.scalar].toLowerCase() : `.${(field.message ?? field.enum)!.typeName}`,
     repeated: field.fieldKind === 'list',
     map: field.fieldKind === 'map',
@@ -96,7 +165,7 @@ function fieldOf(field: DescField, message: Message | undefined): Field {
     required: field.presence === Presence.LEGACY_REQUIRED,
     packed: 'packed' in field && field.packed,
     partOf: field.oneof,
-    delimited: 'delimitedEncoding' in field && field.delimitedEncoding,
+    delimited,
     resolvedType: values ? { values: Object.fromEntries(values), valuesById: Object.fromEntries(byId!) } : message,
   };
 }
