@@ -18,9 +18,11 @@ export class AvroComparison extends Comparison {
   compare(writer: AvroType, reader: AvroType): Difference[] {
     return this.once(`${writer.id} ${reader.id}`, () => {
       const readersOf = getOrCreate(this.#indexes, reader, () => readerIndex(reader));
+      const names = new Set(branchesOf(writer).flatMap((each) => ('name' in each ? each.name : [])));
       return branchesOf(writer).flatMap((written) => {
-        const candidates = readersOf(written);
-        this.budget.spend(1 + candidates.length);
+        const matches = readersOf(written);
+        this.budget.spend(1 + matches.length);
+        const candidates = matches.filter((read) => !this.#protectsConsumers || !isOtherBranch(written, read, names));
         const hasUnion = writer.kind === 'union' || reader.kind === 'union';
         const found = closest(candidates, (read) =>
           hasUnion ? this.compare(written, read) : this.#contents(written, read),
@@ -70,6 +72,12 @@ export class AvroComparison extends Comparison {
         )
       : [];
   }
+}
+
+/** Avro ignores namespaces, so a consumer would take this branch for another that the writer has too. */
+function isOtherBranch(written: AvroType, read: AvroType, writtenNames: ReadonlySet<string>): boolean {
+  if (!('name' in written && 'name' in read)) return false;
+  return read.name !== written.name && writtenNames.has(read.name) && !read.aliases.includes(written.name);
 }
 
 function logicalTypeOf({ attributes: { logicalType, scale = 0 } }: AvroType): string | undefined {

@@ -99,6 +99,15 @@ test('only CONSUMERS reports a logical type that changes the meaning of a value'
   );
 });
 
+test('only CONSUMERS reports a branch that is read as one of another namespace, but not a moved one', () => {
+  const union = (...names: string[]) => parse(holding(names.map((name) => record(name))));
+  const older = union('payments.Created', 'payments.Failed');
+  const newer = union('payments.Created', 'payments.Failed', 'refunds.Created');
+  expect(differences(older, newer)).toEqual(['', '']);
+  expect(differences(older, newer, 'CONSUMERS')).toEqual(['', expect.stringMatching(/now also allows .*Created/)]);
+  expect(differences(older, union('billing.Created', 'billing.Failed'), 'CONSUMERS')).toEqual(['', '']);
+});
+
 test('references supply named types, and may share a definition', () => {
   const version = (type: object) => parse(holding('Color'), { Color: type, Pen: record('Pen', { name: 'a', type }) });
   expect(differences(version(color('A')), version(color('A', 'B')))).toEqual(['', 'sku has the new value "B"']);
