@@ -1,5 +1,6 @@
 import { type Codec, json, type StandardSchema } from '@moldau/client';
 import { andThen } from '@moldau/client/internal';
+import { PartialRows } from './partial-row.ts';
 
 /** Where a change comes from, with Debezium's field names. */
 export interface ChangeSource {
@@ -32,7 +33,10 @@ export interface ChangeSource {
  * Keys list their columns in the order of the primary key, so write the key of a lookup in that order.
  */
 export type Change<Row, Input = Row> = {
-  /** The old row under REPLICA IDENTITY FULL. Otherwise, only a delete has it, and only the primary key. */
+  /**
+   * The old row under REPLICA IDENTITY FULL. Otherwise, only a delete has it, and only the primary key. The schema is not
+   * applied to it.
+   */
   readonly before: Partial<Input> | null;
   readonly source: ChangeSource;
   /** When the source read the change. */
@@ -41,7 +45,7 @@ export type Change<Row, Input = Row> = {
   | { readonly op: 'c' | 'r' | 'u'; readonly after: Row; readonly unchanged?: undefined }
   | {
       readonly op: 'u';
-      readonly after: Partial<Input>;
+      readonly after: Partial<Row>;
       readonly unchanged: readonly string[];
       readonly isSnapshotPending?: true;
     }
@@ -51,25 +55,35 @@ export type Change<Row, Input = Row> = {
 /**
  * Returns the codec of a captured table's values. Wrap it in `nullable`, because a tombstone follows each delete.
  *
- * @param row Validates `after`. Its defaults and transformations apply only if no column is listed in `unchanged`.
+ * @param row Validates and transforms `after`. A column in `unchanged` gets no default, and what the schema computes from it
+ *   is undefined. To find that out, a consumer calls a schema that reads the column with stand-ins such as `'{}'`, except for a
+ *   plain `z.object`. If the schema requires the column and rejects them, the record cannot be decoded.
  */
 export function change<Row = Record<string, unknown>, Input = Row>(
   row?: StandardSchema<Input, Row>,
 ): Codec<Change<Row, Input>, Change<Input>> {
   json(row); // It rejects anything but a schema.
-  const validate: StandardSchema<Change<Input>, Change<Row, Input>>['~standard']['validate'] = (given) => {
-    const value = Object(given) as Change<Row, Input>;
-    if (!['c', 'r', 'u', 'd'].includes(value.op))
-      return { issues: [{ path: ['op'], message: 'expected c, r, u or d' }] };
-    if (row === undefined || value.op === 'd') return { value };
-    return andThen(row['~standard'].validate(value.after), (result) => {
-      if (result.issues === undefined) return { value: value.unchanged ? value : { ...value, after: result.value } };
-      const issues = Array.from(result.issues).flatMap(({ message, path = [] }) => {
-        const column = typeof path[0] === 'object' ? path[0].key : path[0];
-        return value.unchanged?.includes(String(column)) ? [] : { message, path: ['after', ...path] };
-      });
-      return issues.length > 0 ? { issues } : { value };
-    });
+  const partial = row && new PartialRows(row);
+  type Validate = StandardSchema<Change<Input>, Change<Row, Input>>['~standard']['validate'];
+  const codecOf = (ofPartial: PartialRows['parse']) => {
+    const validate: Validate = (given) => {
+      const value = Object(given) as Change<Row, Input>;
+      if (!['c', 'r', 'u', 'd'].includes(value.op))
+        return { issues: [{ path: ['op'], message: 'expected c, r, u or d' }] };
+      if (row === undefined || value.op === 'd') return { value };
+      const { after, unchanged } = value;
+      return andThen(unchanged ? ofPartial(Object(after), unchanged) : row['~standard'].validate(after), (result) =>
+        result.issues === undefined
+          ? { value: { ...value, after: result.value } as Change<Row, Input> }
+          : { issues: Array.from(result.issues, ({ message, path = [] }) => ({ message, path: ['after', ...path] })) },
+      );
+    };
+    return json({ '~standard': { version: 1, validate } });
   };
-  return json({ '~standard': { version: 1, validate } });
+  // A producer writes its input, so it needs no output.
+  const { encode } = codecOf((after, unchanged) => partial!.check(after, unchanged));
+  return Object.assign(
+    codecOf((after, unchanged) => partial!.parse(after, unchanged)),
+    { encode },
+  );
 }
