@@ -12,11 +12,13 @@
 //                      with their keys and values. `sendOutbox`: outbox.ts. The codec `change`: change.ts. Options:
 //                      options.ts. Excluded and generated columns: columns.ts. The forms of `connection`, and its
 //                      settings that `pg` ignores: connection-options.ts. Renamed enum values in keys: key-labels.ts.
+//                      A schema's output without the omitted values: partial-row.ts. Long texts: large-value.ts.
 // postgres/source/io/  Checks of the server, the tables and the slot: catalog.ts. Creating the slot and the
 //                      publication: set-up.ts. What a new slot waits for: slot-creation.ts. Existing rows: snapshot.ts.
 //                      Reading and confirming the slot: change-stream.ts. The connection: connection.ts. Its client of
 //                      `pg`: create-client.ts. The schemas that names resolve to: resolved-names.ts. Removing a source:
-//                      drop-source.ts. Whether the snapshot has passed a key: key-order.ts.
+//                      drop-source.ts. Whether the snapshot has passed a key: key-order.ts. The columns that it selects:
+//                      snapshot-rows.ts.
 // postgres/sink/       Whether a record inserts, updates or deletes, and which columns it writes: rows.ts. The table's
 //                      definition and the text of its statements: table.ts. Stored offsets: offsets.ts.
 //                      Warnings about triggers, constraints and row-level security: table-checks.ts.

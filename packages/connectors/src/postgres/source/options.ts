@@ -63,7 +63,7 @@ export interface PostgresSourceOptions extends SlotOptions {
 
 /**
  * A change that is too large for its topic, that a codec rejects, or whose key has changed while a large value was
- * omitted.
+ * omitted. Its record lacks a value whose text has more than 512 MiB, which a `bytea` reaches at half that size.
  */
 export interface InvalidRow {
   /** The table's name as in `tables`. */

@@ -1,8 +1,9 @@
 // Decodes the replication stream, with version 1 of the pgoutput protocol.
+import { LARGE_BYTES, LargeValue, type Value } from './large-value.ts';
 import { MESSAGE_BYTES_MAX } from './outbox.ts';
 
 /** The text of each column. An unchanged TOAST value is undefined. */
-export type Tuple = readonly (string | null | undefined)[];
+export type Tuple = readonly Value[];
 
 export interface Column {
   readonly name: string;
@@ -61,6 +62,8 @@ export const TYPE_NAMES: Readonly<Record<number, string>> = {
   1184: 'timestamptz',
 };
 const EPOCH_MS = Date.UTC(2000, 0);
+/** Names are shorter, but the prefix of a message can have any length. */
+const NAME_BYTES_MAX = 1024;
 
 /** Returns a status update that confirms `lsn` and requests a keepalive. */
 export function statusUpdate(lsn: bigint, nowMs: number): Buffer {
@@ -145,15 +148,22 @@ export class PgoutputDecoder {
     const tuple = [];
     for (let left = this.#uint(2); left > 0; left--) {
       const form = this.#letter();
-      if (form === 't') tuple.push(this.#bytes.toString('utf8', this.#skip(this.#uint(4)), this.#offset));
+      if (form === 't') tuple.push(this.#value(this.#uint(4)));
       else tuple.push(form === 'n' ? null : undefined);
     }
     return tuple;
   }
 
+  #value(length: number): Value {
+    const start = this.#skip(length);
+    if (length > LARGE_BYTES) return new LargeValue(this.#bytes.subarray(start, this.#offset));
+    return this.#bytes.toString('utf8', start, this.#offset);
+  }
+
   #name(): string {
     const end = this.#bytes.indexOf(0, this.#offset);
-    return this.#bytes.toString('utf8', this.#skip(end + 1 - this.#offset), end);
+    const start = this.#skip(end + 1 - this.#offset);
+    return this.#bytes.toString('utf8', start, Math.min(end, start + NAME_BYTES_MAX));
   }
 
   #letter(): string {

@@ -6,6 +6,7 @@ import { InvalidDataError } from '../../errors.ts';
 import type { ChangeSource } from './change.ts';
 import { ColumnFilter } from './columns.ts';
 import { KeyLabels } from './key-labels.ts';
+import { isTooLarge, textOf, tooLarge } from './large-value.ts';
 import type { Settings } from './options.ts';
 import { MESSAGE_BYTES_MAX, OUTBOX_COLUMNS, OUTBOX_PREFIX, parseOutboxMessage } from './outbox.ts';
 import type { Relation, RowChange, StreamChange, Transaction, Tuple } from './pgoutput.ts';
@@ -18,6 +19,8 @@ export interface Route {
   readonly topic: string | Topic | undefined;
   readonly key: readonly string[];
   readonly since: bigint;
+  /** The oids of the tables that it is a partition of. */
+  readonly ancestors: readonly number[];
 }
 
 type Row = Record<string, unknown>;
@@ -25,6 +28,8 @@ type Encoded = AnyProducerRecord | Promise<AnyProducerRecord>;
 
 const ERROR_LENGTH_MAX = 500;
 const MESSAGE_START_BYTES = 1000;
+/** No topic has such a long name. */
+const NAME_LENGTH_MAX = 250;
 
 /** Turns changes into encoded records. It creates a promise only for an async codec or an invalid record. */
 export class RecordBuilder {
@@ -33,6 +38,8 @@ export class RecordBuilder {
   readonly #context: SourceContext<unknown>;
   readonly #settings: Settings;
   readonly #routes: ReadonlyMap<number, Route>;
+  /** The listed partitions, by the oid of each table above them. */
+  readonly #partitions: ReadonlyMap<number, readonly { route: Route }[]>;
   readonly #outbox: ReadonlySet<string>;
   readonly #checked = new WeakSet<Relation>();
   readonly #warnings = new Set<string>();
@@ -42,6 +49,8 @@ export class RecordBuilder {
     this.#context = context;
     this.#settings = settings;
     this.#routes = routes;
+    const pairs = routes.values().flatMap((route) => route.ancestors.map((oid) => ({ oid, route })));
+    this.#partitions = Map.groupBy(pairs, ({ oid }) => oid);
     this.#outbox = new Set(settings.outbox?.map((to) => (typeof to === 'string' ? to : to.name)));
   }
 
@@ -92,11 +101,17 @@ export class RecordBuilder {
     if (change.op === 'u') return this.#ignore(`The source ignores updates of the outbox table ${route.name}.`);
     if (change.op === 'd') return [];
     const event = outboxEvent(route, change);
-    return [this.#event(change.lsn, () => event)];
+    return [this.#event(change.lsn, () => event, null, sizeProblem(change.relation, change.after, OUTBOX_COLUMNS))];
   }
 
   #route(oid: number, { lsn }: Transaction): Route | undefined {
     const route = this.#routes.get(oid);
+    // The publication may have been corrected since, so the catalog does not show this.
+    const hidden = this.#partitions.get(oid)?.find(({ route }) => lsn >= route.since)?.route;
+    if (hidden !== undefined)
+      throw new Error(
+        `At LSN ${formatLsn(lsn)}, PostgreSQL has published the changes of ${hidden.name} as those of its partitioned table. ${hidden.topic === undefined ? ADD_AGAIN : REBUILD}`,
+      );
     return route !== undefined && lsn >= route.since ? route : undefined;
   }
 
@@ -156,14 +171,20 @@ export class RecordBuilder {
     // The stream describes a partition as its table, but sends the columns of the partition's own key.
     if (oldKey !== null && route.key.some((name) => oldKey[name] === null)) throw keyChanged(route, lsn);
     const before = relation.identity === 'f' ? old : null;
+    const oldProblem = before === null ? undefined : sizeProblem(relation, change.before);
+    const newProblem = sizeProblem(relation, filled);
     if (key !== null && (oldKey === null || route.key.every((name) => oldKey[name] === key[name]))) {
       const value = { before, after, source, op, ts_ms: nowMs };
       const pending = isSnapshotPending && { isSnapshotPending };
-      return [this.#record(route, lsn, key, unchanged ? { ...value, unchanged, ...pending } : value)];
+      const envelope = unchanged ? { ...value, unchanged, ...pending } : value;
+      return [this.#record(route, lsn, key, envelope, undefined, newProblem ?? oldProblem)];
     }
     const deleted = { before: before ?? oldKey, after: null, source, op: 'd', ts_ms: nowMs };
     const headers = key === null ? undefined : { '__debezium.newkey': JSON.stringify(key) };
-    const records = [deleted, null].map((value) => this.#record(route, lsn, oldKey!, value, headers));
+    const records = [
+      this.#record(route, lsn, oldKey!, deleted, headers, oldProblem),
+      this.#record(route, lsn, oldKey!, null, headers),
+    ];
     if (key === null) return records;
     const created = { before: null, after, source, op: 'c', ts_ms: nowMs, ...(unchanged && { unchanged }) };
     const problem =
@@ -171,22 +192,29 @@ export class RecordBuilder {
       `Its key has changed, and PostgreSQL has not sent ${unchanged.join(', ')}. REPLICA IDENTITY FULL prevents this.`;
     return [
       ...records,
-      this.#record(route, lsn, key, created, { '__debezium.oldkey': JSON.stringify(oldKey) }, problem),
+      this.#record(route, lsn, key, created, { '__debezium.oldkey': JSON.stringify(oldKey) }, problem ?? newProblem),
     ];
   }
 
   #record(
-    { name: table, topic }: Route,
+    route: Route,
     at: bigint,
     key: Row,
     value: object | null,
     headers?: Record<string, string>,
     problem?: string,
   ): Encoded {
-    const record: OutgoingRecord =
-      typeof topic === 'string'
-        ? { topic, key: JSON.stringify(key), value: value && JSON.stringify(value), headers }
-        : { topic: topic!, key, value, headers };
+    const { name: table, topic } = route;
+    let record: OutgoingRecord;
+    try {
+      record =
+        typeof topic === 'string'
+          ? { topic, key: JSON.stringify(key), value: value && JSON.stringify(value), headers }
+          : { topic: topic!, key, value, headers };
+    } catch (error) {
+      if (!(error instanceof RangeError)) throw error;
+      return this.#record(route, at, key, { ...value, before: null, after: null }, headers, tooLarge('the row'));
+    }
     const replace = async (error: Error) => {
       const lsn = formatLsn(at);
       const stop = (cause: Error): never => {
@@ -202,10 +230,11 @@ export class RecordBuilder {
   }
 
   /** Returns the outbox event or its dead letter. */
-  #event(at: bigint, parse: () => AnyProducerRecord, content: Buffer | null = null): Encoded {
+  #event(at: bigint, parse: () => AnyProducerRecord, content: Buffer | null = null, problem?: string): Encoded {
     let event: AnyProducerRecord | undefined;
     const listed = () => {
       event = parse();
+      if (problem !== undefined) throw new InvalidDataError(problem);
       if (this.#outbox.has(event.topic)) return event;
       throw new InvalidDataError(`The option \`outbox\` does not list the topic ${JSON.stringify(event.topic)}.`);
     };
@@ -228,8 +257,8 @@ export class RecordBuilder {
         { topic, key, value: '', headers: [...cause, ['x-omitted', 'value,headers']] },
         { topic, key: lsn, value: '', headers: [...cause, ['x-omitted', 'key,value,headers']] },
       ];
-      // The decoder has cut off a larger message.
-      if (content !== null && content.length > MESSAGE_BYTES_MAX) letters.shift();
+      // The decoder has cut off a larger message or value.
+      if (problem !== undefined || (content !== null && content.length > MESSAGE_BYTES_MAX)) letters.shift();
       return this.#firstThatFits(letters, lsn);
     });
   }
@@ -281,10 +310,18 @@ function outboxEvent(route: Route, { relation: { columns }, after }: RowChange):
   const [id = null, type, key = null, value = null] = OUTBOX_COLUMNS.map((wanted) => {
     const index = columns.findIndex(({ name }) => name === wanted);
     if (index < 0) throw new Error(`The outbox table ${route.name} had no column ${wanted}. ${ADD_AGAIN}`);
-    const text = after![index];
+    const text = textOf(after![index]);
     return text && columns[index]!.type === 'bytea' ? Buffer.from(text.slice(2), 'hex') : text;
   });
-  return { topic: `outbox.event.${type}`, key, value, headers: [['id', id]] };
+  const name = type?.slice(0, NAME_LENGTH_MAX) ?? null;
+  return { topic: `outbox.event.${name}`, key, value, headers: [['id', id]] };
+}
+
+/** Names a value that no string can hold, in any column or in one of `wanted`. */
+function sizeProblem({ columns }: Relation, tuple: Tuple | undefined, wanted?: readonly string[]): string | undefined {
+  if (!tuple?.some(isTooLarge)) return undefined;
+  const column = columns.find(({ name }, index) => isTooLarge(tuple[index]) && (wanted?.includes(name) ?? true));
+  return column && tooLarge(`the column ${column.name}`);
 }
 
 function keyOf(route: Route, row: Row | null): Row | null {
@@ -297,7 +334,8 @@ function keyOf(route: Route, row: Row | null): Row | null {
 function rowOf({ columns }: Relation, tuple: Tuple | undefined): Row | null {
   if (tuple === undefined) return null;
   const row: Row = {};
-  tuple.forEach((text, index) => {
+  tuple.forEach((value, index) => {
+    const text = textOf(value);
     if (text !== undefined) setColumn(row, columns[index]!.name, text && jsonValue(text, columns[index]!.type));
   });
   if (tuple.includes('-0') && !Object.hasOwn(row, 'toJSON'))

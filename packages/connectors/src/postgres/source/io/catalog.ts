@@ -25,8 +25,12 @@ export interface Table extends TableColumns, LabeledTable {
   readonly estimatedRows: number;
   readonly snapshotProblem: string | null;
   readonly isOwned: boolean;
-  /** Whether the publication has all its rows and columns. */
-  readonly isPublished: boolean;
+  /** Whether the publication names it or all tables, without a row filter or column list. */
+  readonly isNamed: boolean;
+  /** The oids of the tables that it is a partition of. */
+  readonly ancestors: readonly number[];
+  /** Its own schema and those of its ancestors, if it is partitioned or a partition. A publication can name those. */
+  readonly partitioning: string | null;
 }
 
 export interface Slot extends Omit<SlotStatus, 'confirmedLsn'> {
@@ -43,6 +47,8 @@ export interface Publication {
   readonly isManaged: boolean;
   readonly isComplete: boolean;
   readonly tables: readonly { oid: number; sql: string }[];
+  /** It changes with the publication's options, and with the tables and schemas that it names. */
+  readonly version: string;
 }
 
 /** A condition in SQL, and the message if it is true. */
@@ -109,8 +115,8 @@ export async function checkDatabase(settings: Settings, signal: AbortSignal): Pr
     const publication = await readPublication(db, settings);
     const tables = await readTables(db, settings);
     if (isNew && settings.snapshot !== false) tables.forEach(checkIsReadable);
-    if (publication?.isManaged === false) checkPublication(settings, publication, tables);
-    const foreign = tables.find(({ isOwned, isPublished }) => !isOwned && !isPublished);
+    if (publication?.isManaged === false) await checkPublication(db, settings, publication, tables);
+    const foreign = tables.find(({ isOwned, isNamed }) => !isOwned && !isNamed);
     if (foreign !== undefined)
       throw new Error(
         `Only the owner of ${foreign.name} may publish it. Connect as its owner, or create the publication ${settings.publication} as that role.`,
@@ -155,6 +161,8 @@ export async function readPublication(
   const [found] = await db.select<Publication & { comment: string | null }>(`
     SELECT obj_description(oid, 'pg_publication') AS comment,
       pubinsert AND pubupdate AND pubdelete AND pubtruncate AS "isComplete",
+      concat_ws(' ', oid, xmin, (SELECT sum(hashoid(objid)) FROM pg_depend
+        WHERE refclassid = p.tableoid AND refobjid = p.oid)) AS version,
       ARRAY(SELECT json_build_object('oid', prrelid::int8, 'sql', 'ONLY ' || prrelid::regclass)
         FROM pg_publication_rel WHERE prpubid = p.oid) AS tables
     FROM pg_publication p WHERE pubname = '${publication}'`);
@@ -165,18 +173,38 @@ export async function readPublication(
   return found && { ...found, isManaged: found.comment === mark };
 }
 
-export function checkPublication(
-  { publication }: Settings,
+/** Everything on which it depends whether PostgreSQL publishes the tables. */
+export function publishingOf(found: Publication | undefined, tables: readonly Table[]): string {
+  return JSON.stringify([found?.version, tables.map((each) => [each.oid, each.ancestors, each.partitioning]).sort()]);
+}
+
+/** From version 16 on, PostgreSQL locks each table to list it, so this waits for a migration of any of them. */
+async function readPublished(db: Connection, { publication }: Settings): Promise<Set<number>> {
+  const rows = await db.run(`SELECT t.relid FROM pg_publication, pg_get_publication_tables(pubname) t
+    WHERE pubname = '${publication}'`);
+  return new Set(rows.map(([oid]) => Number(oid)));
+}
+
+/** @param checked The result of `publishingOf` at the last check. */
+export async function checkPublication(
+  db: Connection,
+  settings: Settings,
   found: Publication | undefined,
   tables: readonly Table[],
-): void {
+  checked?: string,
+): Promise<void> {
+  const { publication } = settings;
   if (found === undefined) throw new Error(`The publication ${publication} was dropped. ${START_AGAIN}`);
   if (!found.isComplete && tables.length > 0)
     throw new Error(`The publication ${publication} must publish insert, update, delete and truncate. Alter it.`);
-  const missing = tables.find(({ isPublished }) => !isPublished);
+  // The source's own publication names each table, and nothing can hide one that is outside a partition tree.
+  const isPlain = found.isManaged && tables.every(({ partitioning }) => partitioning === null);
+  const isKnown = isPlain || tables.length === 0 || checked === publishingOf(found, tables);
+  const published = isKnown ? undefined : await readPublished(db, settings);
+  const missing = tables.find(({ oid, isNamed }) => !isNamed || published?.has(oid) === false);
   if (missing !== undefined)
     throw new Error(
-      `The publication ${publication} must list ${missing.name} by name, without a row filter or column list. A partitioned table needs publish_via_partition_root. Alter it.`,
+      `The publication ${publication} must list ${missing.name} by name, without a row filter or column list, and not under EXCEPT. A partitioned table needs publish_via_partition_root, with which the publication must not contain a table above it. Alter it.`,
     );
 }
 
@@ -253,10 +281,10 @@ export async function readTables(db: Connection, settings: Settings, oid?: numbe
       k.modifiers AS "keyModifiers", coalesce(a.columns, '[]') AS columns, pg_current_wal_insert_lsn() AS "readAt",
       tree.rows AS "estimatedRows", tree.files,
       pg_has_role(c.relowner, 'USAGE') AS "isOwned", concat_ws(' ', p.oid, p.xmin, r.oid) AS membership,
-      (puballtables OR r.oid IS NOT NULL) AND CASE WHEN NOT pubviaroot THEN c.relkind = 'r' ELSE NOT EXISTS (
-        SELECT FROM pg_partition_ancestors(c.oid) WHERE relid <> c.oid
-          AND (puballtables OR relid IN (SELECT prrelid FROM pg_publication_rel WHERE prpubid = p.oid))) END
-        AND coalesce(to_json(r)->>'prqual', to_json(r)->>'prattrs') IS NULL AS "isPublished",
+      (puballtables OR r.oid IS NOT NULL) AND coalesce(to_json(r)->>'prqual', to_json(r)->>'prattrs') IS NULL AS "isNamed",
+      ARRAY(SELECT relid::oid::int8 FROM pg_partition_ancestors(c.oid) WHERE relid <> c.oid) AS ancestors,
+      (SELECT string_agg(up.relnamespace::text, ' ' ORDER BY up.oid)
+        FROM pg_partition_ancestors(c.oid) JOIN pg_class up ON up.oid = relid) AS partitioning,
       ${firstProblem(tableRules(settings))} AS problem, ${firstProblem(SNAPSHOT_RULES)} AS "snapshotProblem"
     FROM listed LEFT JOIN pg_class c ON c.oid = id LEFT JOIN pg_namespace n ON n.oid = c.relnamespace
       LEFT JOIN pg_publication p ON pubname = '${settings.publication}'

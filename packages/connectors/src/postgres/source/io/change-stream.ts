@@ -13,7 +13,15 @@ import {
 } from '../pgoutput.ts';
 import { continued, findTable, formatLsn, labelRenamed, type Position, parseLsn, START_AGAIN } from '../position.ts';
 import { newTupleOf, type RecordBuilder } from '../record-builder.ts';
-import { checkMayStream, checkPublication, readPublication, readSlot, readTables, type Table } from './catalog.ts';
+import {
+  checkMayStream,
+  checkPublication,
+  publishingOf,
+  readPublication,
+  readSlot,
+  readTables,
+  type Table,
+} from './catalog.ts';
 import type { Connection } from './connection.ts';
 import { compareKeys } from './key-order.ts';
 import { type Batches, checkSlot, type Session } from './set-up.ts';
@@ -45,7 +53,8 @@ export class ChangeStream {
   /** The unread events, last first. */
   #events: StreamEvent[] = [];
   /** The tables at the last inspection. */
-  #catalog: readonly Table[] = [];
+  readonly #catalog = new Map<number, Table>();
+  #publishing: string | undefined;
   /** Whether the snapshot has yet to read an update's row. It holds for one batch, because a round may follow. */
   readonly #unread = new Map<RowChange, boolean>();
 
@@ -114,7 +123,7 @@ export class ChangeStream {
 
   /** Reads the catalog again for a change with an unknown enum label. Throws unless that value was added. */
   async checkLabels(change: RowChange, transaction: Transaction): Promise<void> {
-    await this.#inspectTables();
+    await this.#inspectTable(change.relation.oid);
     const label = this.builder.unknownLabel(change, transaction);
     if (label !== undefined)
       throw labelRenamed(label, this.tables.find(({ oid }) => oid === change.relation.oid)!.name);
@@ -134,7 +143,7 @@ export class ChangeStream {
       else if (this.#transaction === undefined || ++this.#received > this.#count) {
         if (event.kind === 'row' && this.builder.needsCatalog(event, this.#transaction!)) {
           await this.#awaitVisibility(this.#transaction!);
-          await this.#inspectTables();
+          await this.#inspectTable(event.relation.oid);
         }
         if (event.kind === 'row' && this.builder.unknownLabel(event, this.#transaction!) !== undefined) {
           await this.#awaitVisibility(this.#transaction!);
@@ -158,7 +167,7 @@ export class ChangeStream {
     if (!snapshot || settings.snapshot === false) return false;
     if (snapshot.lastKey === null) return true;
     if (!this.#unread.has(update)) {
-      const table = this.#catalog.find(({ oid }) => oid === relation.oid)!;
+      const table = this.#catalog.get(relation.oid)!;
       const next = this.#events.slice(-COMPARED_EVENTS_MAX).filter(omitsValue);
       const updates = [update, ...next.filter((each) => each.relation === relation)];
       for (const [each, isUnread] of await compareKeys(db, table, snapshot.lastKey, updates))
@@ -198,15 +207,29 @@ export class ChangeStream {
 
   /** The stream does not show that a table or the publication was dropped or altered. */
   async #inspectTables(): Promise<void> {
-    const { db, settings, context } = this.#session;
+    const { db, settings } = this.#session;
     const publication = await readPublication(db, settings);
     const tables = await readTables(db, settings);
-    checkPublication(settings, publication, tables);
+    await checkPublication(db, settings, publication, tables, this.#publishing);
+    this.#publishing = publishingOf(publication, tables);
+    this.#update(tables);
+  }
+
+  /** Reads only one table, unless its name or its publication has changed. */
+  async #inspectTable(oid: number): Promise<void> {
+    const [table] = await readTables(this.#session.db, this.#session.settings, oid);
+    const known = this.#catalog.get(oid)!;
+    if (table?.name === known.name && table.membership === known.membership) this.#update([table]);
+    else await this.#inspectTables();
+  }
+
+  #update(tables: readonly Table[]): void {
     this.tables = this.tables.map((stored) => {
-      const table = findTable(tables, stored)!;
-      return withOmitted(continued(stored, table, context.warn), table, formatLsn(this.#lsn));
+      const table = findTable(tables, stored);
+      if (table === undefined) return stored;
+      return withOmitted(continued(stored, table, this.#session.context.warn), table, formatLsn(this.#lsn));
     });
-    this.#catalog = tables;
+    for (const table of tables) this.#catalog.set(table.oid, table);
     this.builder.labels.update(tables);
     this.builder.columns.update(tables, this.tables);
   }

@@ -1,4 +1,4 @@
-import type { Duplex } from 'node:stream';
+import type { Socket } from 'node:net';
 import type { Client } from 'pg';
 import { RetriableError } from '../../../errors.ts';
 import { classified, codeOf } from '../../sql.ts';
@@ -10,7 +10,7 @@ export type TextRow = readonly (string | null)[];
 /** The undocumented parts of a client that replication and back-pressure need. */
 interface Internals {
   readonly connection: {
-    stream: Duplex;
+    stream: Socket;
     query(text: string): void;
     sendCopyFromChunk(bytes: Buffer): void;
     end(): void;
@@ -50,7 +50,7 @@ export function literal(text: string): string {
 /** Runs one command at a time, and reads its result in batches. It bypasses the type parsers of `pg`. */
 export class Connection {
   /** The columns of the current result. */
-  fields: readonly { name: string; columnID: number; dataTypeID: number }[] = [];
+  fields: readonly { name: string; columnID: number; dataTypeID: number; dataTypeSize: number }[] = [];
   /** How long `take` waits before it considers the connection dead. */
   silenceMs = SILENCE_MS;
   readonly target: ConnectionTarget;
@@ -125,8 +125,12 @@ export class Connection {
 
   /** Waits for the next items. There are none only at the end of the command. */
   async take<Item = TextRow>(): Promise<Item[]> {
+    const { stream } = this.#client.connection;
+    let { bytesRead } = stream;
     // Seconds are counted, so that a pause of this process does not look like a silent server.
     for (let ms = 0; this.#items.length === 0 && !this.#isDone && !this.closed.aborted; ms += 1000) {
+      // One large row can take longer than that to arrive.
+      if (stream.bytesRead > bytesRead) [ms, bytesRead] = [0, stream.bytesRead];
       if (ms >= this.silenceMs) this.close(new RetriableError(`PostgreSQL has not responded for ${ms / 1000} s.`));
       const timer = setTimeout(() => this.#wake(), 1000);
       await new Promise<void>((resolve) => (this.#wake = resolve));
@@ -134,7 +138,7 @@ export class Connection {
     }
     this.closed.throwIfAborted();
     this.#bytes = 0;
-    this.#client.connection.stream.resume();
+    stream.resume();
     return this.#items.splice(0) as Item[];
   }
 

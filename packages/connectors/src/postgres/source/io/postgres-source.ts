@@ -1,6 +1,6 @@
 import type { Source, SourceContext } from '../../../contract.ts';
 import { codeOf } from '../../sql.ts';
-import { checkSourceOptions, type PostgresSourceOptions, settingsOf } from '../options.ts';
+import { checkSourceOptions, type PostgresSourceOptions, type Settings, settingsOf } from '../options.ts';
 import { findTable, type Position, parseLsn, START_AGAIN } from '../position.ts';
 import { RecordBuilder, type Route } from '../record-builder.ts';
 import { checkDatabase } from './catalog.ts';
@@ -65,12 +65,19 @@ async function* read(context: SourceContext<Position>, options: PostgresSourceOp
     if (settings.snapshot !== false) yield* snapshot(session, stream);
     yield* stream.read({});
   } catch (cause) {
-    // Before version 18, PostgreSQL cannot decode a change from a time at which the publication did not exist.
-    if (codeOf(cause) !== '42704' || Object(cause).routine !== 'get_publication_oid') throw cause;
-    throw new Error(`The publication ${settings.publication} was dropped before an unread change. ${START_AGAIN}`, {
-      cause,
-    });
+    throw explained(cause, settings);
   } finally {
     db.close();
   }
+}
+
+/** Gives a remedy to the errors with which PostgreSQL fails at the same change at every start. */
+function explained(cause: unknown, { publication }: Settings): unknown {
+  const { routine, message, where = '' } = Object(cause);
+  // Before version 18, PostgreSQL cannot decode a change from a time at which the publication did not exist.
+  if (codeOf(cause) === '42704' && routine === 'get_publication_oid')
+    return new Error(`The publication ${publication} was dropped before an unread change. ${START_AGAIN}`, { cause });
+  const isTooLarge = routine === 'enlargeStringInfo' || /^invalid memory alloc request size/.test(message);
+  if (!isTooLarge || !where.includes('pgoutput')) return cause;
+  return new Error(`PostgreSQL cannot send a change whose text exceeds 1 GB (${where}). ${START_AGAIN}`, { cause });
 }

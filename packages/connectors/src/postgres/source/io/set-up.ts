@@ -190,7 +190,7 @@ async function publish(session: Session, listed: readonly Table[], isNew: boolea
   await alter('DROP', members, listed);
   await alter('ADD', listed, members);
   const tables = await readTables(db, settings);
-  checkPublication(settings, await readPublication(db, settings), tables);
+  await checkPublication(db, settings, await readPublication(db, settings), tables);
   return tables;
 }
 

@@ -3,7 +3,7 @@ import { isPromise } from '@moldau/client/internal';
 import { codeOf, quoteName } from '../../sql.ts';
 import { BatchRecords } from '../batch-records.ts';
 import { type CatalogColumn, withOmitted } from '../columns.ts';
-import { type Column, type Relation, TYPE_NAMES } from '../pgoutput.ts';
+import { type Relation, TYPE_NAMES } from '../pgoutput.ts';
 import { continued, findTable, parseLsn, type TablePosition } from '../position.ts';
 import { readTables, type Table } from './catalog.ts';
 import type { ChangeStream } from './change-stream.ts';
@@ -19,6 +19,7 @@ import {
   SLOW_SLOT_MS,
   TOO_MANY_SUBTRANSACTIONS,
 } from './slot-creation.ts';
+import { type SnapshotColumn, selectList, tupleOf } from './snapshot-rows.ts';
 
 const ROUND_MS = 60_000;
 const RETRY_MS = 10_000;
@@ -137,9 +138,8 @@ async function* readTable({ session, stream, db, lsn }: Round, table: Table, sta
   const relation: Relation = { ...table, columns };
   const names = columns.map(({ name }) => name);
   const transaction = { lsn, id: null, timeMs: Date.now() };
-  db.start(
-    `SELECT ${names.map(quoteName)} FROM ${table.sql} WHERE ${unread(table, start)} ORDER BY ${table.key.map(quoteName)}`,
-  );
+  const order = table.key.map((name) => names.indexOf(name) + 1);
+  db.start(`SELECT ${selectList(columns)} FROM ${table.sql} WHERE ${unread(table, start)} ORDER BY ${order}`);
   const advance = (snapshot: TablePosition['snapshot']) => {
     stream.tables = stream.tables.map((each) => (each.oid === table.oid ? { ...each, snapshot } : each));
     return stream.position;
@@ -153,15 +153,15 @@ async function* readTable({ session, stream, db, lsn }: Round, table: Table, sta
   for (let tuples = await db.take(); tuples.length > 0; tuples = await db.take()) {
     let batch = new BatchRecords();
     const now = Date.now();
-    for (const after of tuples) {
-      const change = { kind: 'row', op: 'r', lsn, relation, before: undefined, after } as const;
+    for (const row of tuples) {
+      const change = { kind: 'row', op: 'r', lsn, relation, before: undefined, after: tupleOf(row) } as const;
       if (stream.builder.unknownLabel(change, transaction) !== undefined) await stream.checkLabels(change, transaction);
       const built = stream.builder.build(change, transaction, now);
       batch.add(isPromise(built) ? await built : built);
       rows++;
-      const isLast = after === tuples.at(-1);
+      const isLast = row === tuples.at(-1);
       if (!isLast && !batch.isFull) continue;
-      const position = advance({ rows, lastKey: keyOf(after) });
+      const position = advance({ rows, lastKey: keyOf(row) });
       yield { records: batch.records, position, ...(isLast && { committed: report(rows, false) }) };
       batch = new BatchRecords();
     }
@@ -171,7 +171,7 @@ async function* readTable({ session, stream, db, lsn }: Round, table: Table, sta
 }
 
 /** Returns undefined if the columns of the last query differ from those of the table when the round began. */
-function capturedColumns({ fields }: Connection, table: Table, start: TablePosition): Column[] | undefined {
+function capturedColumns({ fields }: Connection, table: Table, start: TablePosition): SnapshotColumn[] | undefined {
   const isSame = ({ name, number }: CatalogColumn, at: number) =>
     fields[at]!.name === name && fields[at]!.columnID === number;
   if (fields.length !== table.columns.length || !table.columns.every(isSame)) return undefined;
@@ -182,7 +182,12 @@ function capturedColumns({ fields }: Connection, table: Table, start: TablePosit
         !table.columns[at]!.isGenerated &&
         !omitted.some(({ number, until }) => number === columnID && until === undefined),
     )
-    .map(({ name, dataTypeID }) => ({ name, type: TYPE_NAMES[dataTypeID], typeOid: dataTypeID }));
+    .map(({ name, dataTypeID, dataTypeSize }) => ({
+      name,
+      type: TYPE_NAMES[dataTypeID],
+      typeOid: dataTypeID,
+      mayBeLarge: dataTypeSize < 0 && !table.key.includes(name),
+    }));
 }
 
 async function checkBacklog({ context }: Session, db: Connection, table: Table, start: TablePosition): Promise<void> {
