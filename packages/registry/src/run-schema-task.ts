@@ -12,6 +12,7 @@ import { NO_KEYS, type SchemaTask, type SchemaTaskResult } from './schema-tasks.
 
 /** Limits the size of a response. */
 const DIFFERENCES_MAX = 20;
+const RECENT_LENGTH_MAX = 4 << 20;
 
 export function runSchemaTask(task: SchemaTask): SchemaTaskResult {
   if ('keysOf' in task) return { keys: task.keysOf.map(hashedKeysOf) };
@@ -52,4 +53,27 @@ function causeOf(error: unknown): string {
   if (error instanceof InvalidSchemaError) return error.message;
   if (error instanceof RangeError) return `the schema is too complex: ${error.message}`;
   throw error;
+}
+
+/**
+ * Keeps the results of the last tasks, because every process of an application looks up the same schema at its start.
+ * A comparison belongs to a registration, which is not repeated.
+ */
+export function withRecentResults(run: typeof runSchemaTask): typeof runSchemaTask {
+  const recent = new Map<string, string>();
+  let length = 0;
+  return (task) => {
+    if ('comparison' in task) return run(task);
+    const key = hash('sha256', JSON.stringify(task), 'base64url');
+    const known = recent.get(key);
+    const result = known ?? JSON.stringify(run(task));
+    if (!recent.delete(key)) length += key.length + result.length;
+    recent.set(key, result);
+    for (const [oldest, text] of recent) {
+      if (length <= RECENT_LENGTH_MAX) break;
+      recent.delete(oldest);
+      length -= oldest.length + text.length;
+    }
+    return JSON.parse(result);
+  };
 }

@@ -1,5 +1,5 @@
 // The schema registry's worker process. Only this process loads the parsers.
-import { runSchemaTask } from '@moldau/registry/worker';
+import { runSchemaTask, withRecentResults } from '@moldau/registry/worker';
 import { serveSchemaTasks } from './serve-schema-tasks.ts';
 
-serveSchemaTasks(runSchemaTask);
+serveSchemaTasks(withRecentResults(runSchemaTask));
