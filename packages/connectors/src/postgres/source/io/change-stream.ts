@@ -210,9 +210,12 @@ export class ChangeStream {
     const { db, settings } = this.#session;
     const publication = await readPublication(db, settings);
     const tables = await readTables(db, settings);
-    await checkPublication(db, settings, publication, tables, this.#publishing);
+    const checked = this.#publishing;
+    await checkPublication(db, settings, publication, tables, checked);
     this.#publishing = publishingOf(publication, tables);
-    this.#update(tables);
+    // If the check has queried the database, a change may have read a newer catalog meanwhile.
+    if (checked !== undefined && checked !== this.#publishing) await this.#inspectTables();
+    else this.#update(tables);
   }
 
   /** Reads only one table, unless its name or its publication has changed. */
