@@ -65,7 +65,7 @@ export function change<Row = Record<string, unknown>, Input = Row>(
   json(row); // It rejects anything but a schema.
   const partial = row && new PartialRows(row);
   type Validate = StandardSchema<Change<Input>, Change<Row, Input>>['~standard']['validate'];
-  const codecOf = (ofPartial: PartialRows['parse']) => {
+  const codecOf = (ofPartial: PartialRows['parse']): Codec<Change<Row, Input>, Change<Input>> => {
     const validate: Validate = (given) => {
       const value = Object(given) as Change<Row, Input>;
       if (!['c', 'r', 'u', 'd'].includes(value.op))
