@@ -1,6 +1,8 @@
 import { MoldauError, type Uuid } from '@moldau/core';
 import { readInt64 } from './int64.ts';
 
+export const VARLONG_BYTES_MAX = 10;
+
 /**
  * A cursor over untrusted bytes. Reading past `end` or reading malformed data calls `fail`, which throws. Byte fields
  * are views of the input, so copy those that must outlive it.
@@ -89,17 +91,35 @@ export class ByteReader {
     return (value >>> 1) ^ -(value & 1);
   }
 
-  /** Reads a zigzag-encoded integer of at most ten bytes. The result is exact within ±2^52, and rounded beyond. */
+  /** Reads a zigzag-encoded integer of at most ten bytes. The result is exact within ±2^53, and rounded beyond that. */
   varlong(): number {
+    const start = this.#takeVarlong();
+    return readVarlong(this.buffer, start, this.position);
+  }
+
+  /** Like `varlong`, but slower, and exact for all 64 bits. */
+  bigVarlong(): bigint {
+    const start = this.#takeVarlong();
+    let value = 0n;
+    for (let at = this.position - 1; at >= start; at--) value = (value << 7n) | BigInt(this.buffer[at]! & 0x7f);
+    return (value >> 1n) ^ -(value & 1n);
+  }
+
+  /** Advances past a varlong, and returns its position. */
+  #takeVarlong(): number {
     const start = this.position;
-    let value = 0;
-    for (let factor = 1; factor < 2 ** 70; factor *= 128) {
+    while (this.position < start + VARLONG_BYTES_MAX) {
       if (this.position >= this.end) this.fail('the input ends within a varlong');
-      const byte = this.buffer[this.position++]!;
-      value += (byte & 0x7f) * factor;
-      // A rounded value has lost its lowest bit, which is the sign.
-      if (byte < 0x80) return (this.buffer[start]! & 1) === 0 ? value / 2 : -(value + 1) / 2;
+      if (this.buffer[this.position++]! < 0x80) return start;
     }
     return this.fail('a varlong of more than ten bytes');
   }
+}
+
+/** Decodes the varlong between two positions. The sign is kept apart, because a sum above 2^53 would round it away. */
+export function readVarlong(bytes: Buffer, start: number, end: number): number {
+  const first = bytes[start]!;
+  let magnitude = (first & 0x7f) >> 1;
+  for (let at = start + 1, factor = 64; at < end; at++, factor *= 128) magnitude += (bytes[at]! & 0x7f) * factor;
+  return (first & 1) === 0 ? magnitude : -magnitude - 1;
 }

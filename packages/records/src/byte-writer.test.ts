@@ -1,7 +1,7 @@
 import { onlyBuffers, type Uuid } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { ByteReader } from './byte-reader.ts';
-import { ByteWriter } from './byte-writer.ts';
+import { ByteWriter, varlongBytes } from './byte-writer.ts';
 
 test('no field is lost when the buffer grows', () => {
   const uuid = 'AAECAwQFBgcICQoLDA0ODw' as Uuid;
@@ -48,4 +48,16 @@ test.each([
   expect([reader[type](), reader[type]()]).toEqual([least, most]);
   for (const value of [least - 1, most + 1, 2 ** 32 + 1, -(2 ** 32)])
     expect(() => writer[type](value)).toThrow(`${value} is outside the field's range`);
+});
+
+test.each([0, 63, 64, 2 ** 31, 2 ** 52 + 1, Number.MAX_SAFE_INTEGER])('the varlongs ±%d are exact', (magnitude) => {
+  for (const value of [magnitude, 0 - magnitude, -1 - magnitude]) {
+    const [writer, exact] = [new ByteWriter(), new ByteWriter()];
+    writer.varlong(value);
+    exact.bigVarlong(BigInt(value));
+    const bytes = writer.finish();
+    expect(bytes).toEqual(exact.finish());
+    expect(varlongBytes(value)).toBe(bytes.length);
+    expect([new ByteReader(bytes).varlong(), new ByteReader(bytes).bigVarlong()]).toEqual([value, BigInt(value)]);
+  }
 });

@@ -119,14 +119,23 @@ export class ByteWriter {
     this.unsignedVarint((value << 1) ^ (value >> 31));
   }
 
-  /** Writes a zigzag-encoded integer within ±2^52. */
+  /** Writes a zigzag-encoded integer within ±2^53. The sign is kept apart, because doubling would round it away. */
   varlong(value: number): void {
-    let rest = zigZag(value);
-    while (rest > 0x7f) {
-      this.#byte((rest % 128) | 0x80);
-      rest = Math.floor(rest / 128);
+    const magnitude = magnitudeOf(value);
+    let byte = ((magnitude % 64) << 1) | (value < 0 ? 1 : 0);
+    for (let rest = Math.floor(magnitude / 64); rest > 0; rest = Math.floor(rest / 128)) {
+      this.#byte(byte | 0x80);
+      byte = rest % 128;
     }
-    this.#byte(rest);
+    this.#byte(byte);
+  }
+
+  /** Like `varlong`, but slower, and exact for all 64 bits. A larger value wraps around, as in Java. */
+  bigVarlong(value: bigint): void {
+    const signed = BigInt.asIntN(64, value);
+    let rest = (signed << 1n) ^ (signed >> 63n);
+    for (; rest > 0x7fn; rest >>= 7n) this.#byte(Number(rest & 0x7fn) | 0x80);
+    this.#byte(Number(rest));
   }
 
   #byte(value: number): void {
@@ -166,10 +175,11 @@ function expectWithin(value: number, min: number, max: number): void {
 
 export function varlongBytes(value: number): number {
   let bytes = 1;
-  for (let rest = zigZag(value); rest > 0x7f; rest = Math.floor(rest / 128)) bytes++;
+  for (let rest = magnitudeOf(value); rest >= 64; rest = Math.floor(rest / 128)) bytes++;
   return bytes;
 }
 
-function zigZag(value: number): number {
-  return value < 0 ? -2 * value - 1 : 2 * value;
+/** The bits of a zigzag-encoded integer above its sign bit. */
+function magnitudeOf(value: number): number {
+  return value < 0 ? -value - 1 : value;
 }

@@ -2,6 +2,7 @@ import type { LeaderEpoch, Offset, ProducerId, Timestamp } from '@moldau/core';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import * as header from './batch-header.ts';
+import { ByteReader } from './byte-reader.ts';
 import { checkBatch } from './check-batch.ts';
 import type { Compression } from './compression.ts';
 import { type DecodedRecord, decodeBatch } from './decode-batch.ts';
@@ -107,4 +108,19 @@ test('scanKeys reports each key with the offset of its record', async () => {
       expect(found).toEqual(wanted);
     }),
   );
+});
+
+test.each([
+  [1_700_000_000_001, Number.MAX_SAFE_INTEGER],
+  [Number.MAX_SAFE_INTEGER - 2, 1_700_000_000_000],
+  [2 - Number.MAX_SAFE_INTEGER, 1_700_000_000_000],
+  [2 ** 60, 1_700_000_000_001],
+])('the timestamp %d stays exact beside the delete horizon %d', (time, horizon) => {
+  const batch = encodeBatch({ records: [{ timestamp: time as Timestamp, value: null }] });
+  const stamped = filterRecords(batch, 0, () => true, horizon as Timestamp);
+  const reader = new ByteReader(stamped, header.HEADER_BYTES);
+  reader.varint();
+  reader.int8();
+  expect(BigInt(horizon) + reader.bigVarlong()).toBe(BigInt(time));
+  expect(header.maxTimestamp(stamped)).toBe(time);
 });

@@ -13,13 +13,12 @@ import {
   recordCountOf,
   sealBatch,
 } from './batch-header.ts';
-import { ByteReader } from './byte-reader.ts';
+import { ByteReader, VARLONG_BYTES_MAX } from './byte-reader.ts';
 import { ByteWriter, varlongBytes } from './byte-writer.ts';
 import { compress } from './compression.ts';
 import { type DecodeOptions, decompressRecords, withRecords } from './decompress-records.ts';
 import { writeInt64 } from './int64.ts';
 import { recordOffsets } from './record-offsets.ts';
-import { hasWideTimestamps, isWideTimestamp, withExactTimeDelta } from './wide-timestamps.ts';
 
 /** The position of a record's key in a larger buffer. A view for each key would cost as much as parsing the record. */
 export interface RecordKey {
@@ -95,7 +94,8 @@ function filter(
   const firstTime = baseTimestamp(batch, at);
   const isSame = deleteHorizon === undefined || deleteHorizon === deleteHorizonOf(batch, at);
   if (kept.length === count && isSame) return batch.subarray(at, at + batchBytes(batch, at));
-  const records = isSame ? kept : rebased(kept, batch, at, deleteHorizon);
+  const shift = isSame ? 0n : batch.readBigInt64BE(at + Field.baseTimestamp) - BigInt(deleteHorizon);
+  const records = isSame ? kept : kept.map((record) => withTimeDelta(record, shift));
   const header = Buffer.from(batch.subarray(at, at + HEADER_BYTES));
   if (kept.length > 0 && !hasLogAppendTime(batch, at))
     writeInt64(header, firstTime + maxOf(kept.map(timeDelta)), Field.maxTimestamp);
@@ -139,28 +139,21 @@ function timeDelta(record: Buffer): number {
   return reader.varlong();
 }
 
-function rebased(records: readonly Buffer[], batch: Buffer, at: number, base: Timestamp): Buffer[] {
-  if (!hasWideTimestamps(batch, at) && !isWideTimestamp(base))
-    return records.map((record) => withTimeDelta(record, baseTimestamp(batch, at) - base));
-  const storedBase = Buffer.alloc(8);
-  writeInt64(storedBase, base, 0);
-  const shift = batch.readBigInt64BE(at + Field.baseTimestamp) - storedBase.readBigInt64BE();
-  return records.map((record) => withExactTimeDelta(record, shift));
-}
-
-/** Re-encodes a record's timestamp delta after the base timestamp of its batch has changed. */
-function withTimeDelta(record: Buffer, shift: number): Buffer {
+/**
+ * Re-encodes a record's timestamp delta after the base timestamp of its batch has changed. A mirror copies any 64-bit
+ * timestamp, and the difference of two smaller ones may exceed 2^53 too, so a number could not hold the delta.
+ */
+function withTimeDelta(record: Buffer, shift: bigint): Buffer {
   const reader = new ByteReader(record);
   reader.varint();
-  const attributes = reader.int8();
-  const delta = reader.varlong() + shift;
-  const rest = record.subarray(reader.position);
-  const bytes = 1 + varlongBytes(delta) + rest.length;
+  const head = new ByteWriter(1 + VARLONG_BYTES_MAX);
+  head.int8(reader.int8());
+  head.bigVarlong(reader.bigVarlong() + shift);
+  const bytes = head.position + reader.remaining;
   const writer = new ByteWriter(varlongBytes(bytes) + bytes);
   writer.varint(bytes);
-  writer.int8(attributes);
-  writer.varlong(delta);
-  writer.bytes(rest);
+  writer.bytes(head.finish());
+  writer.bytes(record.subarray(reader.position));
   return writer.finish();
 }
 

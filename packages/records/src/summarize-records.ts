@@ -1,6 +1,6 @@
 import { Errors, MoldauError, type Timestamp } from '@moldau/core';
 import { baseTimestamp, compressionOf, recordCountOf } from './batch-header.ts';
-import type { ByteReader } from './byte-reader.ts';
+import { type ByteReader, readVarlong, VARLONG_BYTES_MAX } from './byte-reader.ts';
 import { type DecodeOptions, storedRecords, withRecords } from './decompress-records.ts';
 import { lz4FrameSize } from './lz4.ts';
 import { scratch } from './scratch/scratch-buffer.ts';
@@ -16,7 +16,6 @@ export interface RecordSummary {
 const NO_TIMESTAMP = -1;
 const HEADER_LENGTHS_BYTES_MIN = 2;
 const VARINT_BYTES_MAX = 5;
-const VARLONG_BYTES_MAX = 10;
 /**
  * A position beyond the end of any batch. The skip functions return it for malformed data, so the length check fails.
  */
@@ -123,11 +122,4 @@ function readVarint(bytes: Buffer, at: number): number {
     value |= (byte & 0x7f) << shift;
   }
   return (value >>> 1) ^ -(value & 1);
-}
-
-/** The result is exact within ±2^52. */
-function readVarlong(bytes: Buffer, start: number, end: number): number {
-  let value = 0;
-  for (let at = start, factor = 1; at < end; at++, factor *= 128) value += (bytes[at]! & 0x7f) * factor;
-  return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
 }

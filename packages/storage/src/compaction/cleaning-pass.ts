@@ -56,6 +56,11 @@ const DECOMPRESSED_SLICE_BYTES = 1024 * 1024;
 const SLICE_RECORDS = 1024;
 const BATCH_COST_RECORDS = 8;
 const GROUP_BYTES_MAX = 4 * 1024 ** 3;
+/**
+ * The latest delete horizon, 71,000 years from now. A batch's timestamps become deltas from its horizon, and clients
+ * that decode those as doubles are exact only within ±2^52.
+ */
+const HORIZON_MAX = 2 ** 51;
 /** During the pass the log was truncated or closed, retention deleted its segments, or its policy changed. */
 const LOG_CHANGED: IoError = { code: 'ECANCELED', message: 'the log changed during compaction' };
 
@@ -97,7 +102,7 @@ export class CleaningPass {
       producerBatches: producers.referencedOffsets(),
       isKnownProducer: (id) => producers.knows(id),
       now: this.#options.now,
-      horizon: (this.#options.wall + settings['delete.retention.ms']) as Timestamp,
+      horizon: Math.min(Math.ceil(this.#options.wall + settings['delete.retention.ms']), HORIZON_MAX) as Timestamp,
       allHave: allHave ?? (0 as Offset),
     });
     let [bytesBefore, bytesAfter] = [0, 0];
