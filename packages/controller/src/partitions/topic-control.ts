@@ -16,6 +16,7 @@ import {
   type ClusterImage,
   hasOperations,
   hasSchemasConfigs,
+  isInternalTopic,
   metricName,
   namesSchemasTopic,
   OWNED_BY_REGISTRY,
@@ -151,8 +152,8 @@ export class TopicControl {
     const results = distinct(request.topics).map(({ name, count, assignments }): CreatePartitionsResult => {
       const topic = this.#image.topicNamed(name);
       const assigned = assignments?.map(({ brokerIds }) => brokerIds);
-      const readOnly = name === SCHEMAS_TOPIC ? OWNED_BY_REGISTRY : topic && readOnlyReason(this.#image, topic.id);
-      if (readOnly !== undefined) return { name, errorCode: Errors.POLICY_VIOLATION, errorMessage: readOnly };
+      const fixed = name === SCHEMAS_TOPIC ? OWNED_BY_REGISTRY : topic && this.#fixedCountReason(topic);
+      if (fixed !== undefined) return { name, errorCode: Errors.POLICY_VIOLATION, errorMessage: fixed };
       const planned = duplicateNames.has(name)
         ? DUPLICATE_ERROR
         : this.#addPartitions(topic, count, assigned, placement);
@@ -163,6 +164,12 @@ export class TopicControl {
       return { name, errorCode: Errors.NONE };
     });
     return respond({ throttleTimeMs: budget.throttleTimeMs, results }, { records, reports: [] }, { everywhere: true });
+  }
+
+  /** Why no request may add partitions to the topic, if that is so. */
+  #fixedCountReason({ id, name }: TopicImage): string | undefined {
+    if (!isInternalTopic(name)) return readOnlyReason(this.#image, id);
+    return `cannot add partitions to '${name}': its partition count determines where each group or transaction is stored, so they would lose their state`;
   }
 
   planner(): TopicPlanner {

@@ -96,6 +96,16 @@ describe('topics', () => {
     expect([...leaders].sort()).toEqual([1, 1, 2, 2, 3, 3]);
   });
 
+  test.each(['__consumer_offsets', '__transaction_state'])('%s gets no further partitions', (name) => {
+    const cluster = threeBrokers();
+    cluster.create(name);
+    const count = cluster.image.topicNamed(name)!.partitions.length;
+    const topics = [{ name, count: count + 1, assignments: null }];
+    const [result] = cluster.call('createPartitions', { topics, timeoutMs: 1_000, validateOnly: false }).results;
+    expect(result?.errorCode).toBe(Errors.POLICY_VIOLATION);
+    expect(cluster.image.topicNamed(name)!.partitions).toHaveLength(count);
+  });
+
   test('a re-created topic has a new id and none of the old settings', () => {
     const cluster = threeBrokers();
     const { topicId } = cluster.create('web', { configs: [{ name: 'retention.ms', value: '1000' }] });
