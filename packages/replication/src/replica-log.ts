@@ -82,8 +82,8 @@ export interface ReplicaLog {
   /** Undefined if the topic is not compacted. */
   readonly compaction: CompactionState | undefined;
   readonly producers: {
-    /** Whether the log has state for the producer. */
-    knows(id: ProducerId): boolean;
+    /** False if the log may accept the batch without knowing that it has the producer's previous one. */
+    checksSequence(batch: Buffer): boolean;
     /**
      * Returns the original's metadata if the batch is a duplicate. Otherwise returns the result of the sequence check.
      */

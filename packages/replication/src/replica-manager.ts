@@ -31,6 +31,7 @@ import {
   effectiveMinInsyncReplicas,
   hasOtherCopy,
   type ImageDelta,
+  nodeSetting,
   type PartitionRegistration,
   peerAddress,
   ResourceType,
@@ -134,7 +135,9 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     this.lagMaxMs = configuration['replica.lag.time.max.ms'];
     this.offline = new OfflineReplicas(options.logs, options.image, options.nodeId);
     this.#corrupt = new CorruptReplicas(options);
-    this.rejectedBatches = new RejectedBatches(scheduler);
+    this.rejectedBatches = new RejectedBatches(scheduler, () =>
+      nodeSetting(options.image.configs, configuration, 'producer.id.expiration.ms', options.nodeId),
+    );
     // An idle follower proves its liveness by fetching again, so the wait must be well below the lag limit.
     const waitMaxMs = Math.min(configuration['replica.fetch.wait.max.ms'], this.lagMaxMs / LAG_CHECKS);
     this.peers = new PeerBrokers(options.image, this.lagMaxMs, (id, epoch) => {
@@ -437,6 +440,8 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   /** The callbacks of all logs. One shared object, because closures per log would double an idle partition's memory. */
   readonly #logOwner: ReplicaLog['owner'] = {
     onAdvanced: (log) => this.#logAdvanced(log),
+    onSkipped: (log) => this.rejectedBatches.forget(log),
+    onProducerExpired: (log, id, last) => this.rejectedBatches.forgetWritten(log, id, last),
     onDiskFull: (log) => this.#partitionOf(log)?.onDiskFull(),
     onFailed: (log, error) => this.#logFailed(log, error),
     hasOtherCopy: (log) => this.#hasOtherCopy(log),

@@ -24,15 +24,20 @@ const REMEMBERED_MS = 5 * 60_000;
  * batches must not overtake it: a log accepts any sequence from an unknown producer (KIP-98), and clients take that
  * success as proof that the earlier batches arrived. The state belongs to the broker, because it must survive role
  * changes and cover partitions that this broker does not host yet.
+ *
+ * The retry may succeed on another broker. A rejection therefore counts only as long as this broker's log would show
+ * that: until the producer can have expired, and until the log skips records that it never had.
  */
 export class RejectedBatches {
   readonly #clock: { now(): Instant };
+  readonly #producerExpirationMs: () => number;
   readonly #batchesMax: number;
   /** The first rejected batch of each producer and partition, oldest first. */
   readonly #first = new Map<string, RejectedBatch>();
 
-  constructor(clock: { now(): Instant }, batchesMax = BATCHES_MAX) {
+  constructor(clock: { now(): Instant }, producerExpirationMs: () => number, batchesMax = BATCHES_MAX) {
     this.#clock = clock;
+    this.#producerExpirationMs = producerExpirationMs;
     this.#batchesMax = batchesMax;
   }
 
@@ -41,18 +46,21 @@ export class RejectedBatches {
   }
 
   /** Whether the batch must be rejected because an earlier one has not been retried yet. */
-  isBlocked(batch: Buffer, destination: TopicIdPartition, producers: { knows(id: ProducerId): boolean }): boolean {
+  isBlocked(
+    batch: Buffer,
+    destination: TopicIdPartition,
+    producers: { checksSequence(batch: Buffer): boolean },
+  ): boolean {
     if (this.#first.size === 0 || !isIdempotent(batch)) return false;
-    // For a known producer, the log checks the sequence itself.
-    return !producers.knows(producerIdOf(batch)) && this.#isBehind(batch, destination);
+    return !producers.checksSequence(batch) && this.#isBehind(batch, destination);
   }
 
   add(batch: Buffer, destination: TopicIdPartition): void {
     if (!isIdempotent(batch) || this.#isBehind(batch, destination)) return;
     const now = this.#clock.now();
-    const key = keysOf(batch, destination)[0]!;
+    const key = keysOf(producerIdOf(batch), destination)[0]!;
     this.#first.delete(key); // Move the key to the end of the eviction order.
-    const until = instantAfter(now, REMEMBERED_MS);
+    const until = instantAfter(now, Math.min(REMEMBERED_MS, this.#producerExpirationMs()));
     this.#first.set(key, { epoch: producerEpochOf(batch), sequence: baseSequenceOf(batch), until });
     for (const [oldest, rejected] of this.#first) {
       if (rejected.until > now && this.#first.size <= this.#batchesMax) break;
@@ -63,12 +71,30 @@ export class RejectedBatches {
   /** Called after a successful append: the producer has retried the batch or started over. */
   accepted(batch: Buffer, destination: TopicIdPartition): void {
     if (this.#first.size === 0 || !isIdempotent(batch)) return;
-    for (const key of keysOf(batch, destination)) this.#first.delete(key);
+    for (const key of keysOf(producerIdOf(batch), destination)) this.#first.delete(key);
+  }
+
+  /** Called when the partition's log has skipped records, which may include the retries. */
+  forget({ topicId, topicName, partition }: TopicIdPartition): void {
+    const [byId, byName] = [` ${partition} ${topicId}`, ` ${partition} ${topicName}`];
+    for (const key of this.#first.keys()) if (key.endsWith(byId) || key.endsWith(byName)) this.#first.delete(key);
+  }
+
+  /** Called when a producer expires. The rejected batch may have been a retry, whose original the log had long before. */
+  forgetWritten(
+    destination: TopicIdPartition,
+    id: ProducerId,
+    last: { readonly epoch: number; readonly lastSequence: number },
+  ): void {
+    for (const key of keysOf(id, destination)) {
+      const first = this.#first.get(key);
+      if (first?.epoch === last.epoch && first.sequence <= last.lastSequence) this.#first.delete(key);
+    }
   }
 
   #isBehind(batch: Buffer, destination: TopicIdPartition): boolean {
     const now = this.#clock.now();
-    return keysOf(batch, destination).some((key) => {
+    return keysOf(producerIdOf(batch), destination).some((key) => {
       const first = this.#first.get(key);
       if (first === undefined || first.until <= now) return false;
       return first.epoch === producerEpochOf(batch) && first.sequence < baseSequenceOf(batch);
@@ -82,10 +108,10 @@ export function isIdempotent(batch: Buffer): boolean {
 }
 
 /**
- * The batch's map keys: one with the topic id and one with the name, because a rejection that was recorded while the
+ * A producer's map keys: one with the topic id and one with the name, because a rejection that was recorded while the
  * topic was unknown has only one of the two.
  */
-function keysOf(batch: Buffer, { topicId, topicName, partition }: TopicIdPartition): string[] {
+function keysOf(id: ProducerId, { topicId, topicName, partition }: TopicIdPartition): string[] {
   const names = topicId === ZERO_UUID ? [topicName] : [topicId, topicName];
-  return names.map((name) => `${producerIdOf(batch)} ${partition} ${name}`);
+  return names.map((name) => `${id} ${partition} ${name}`);
 }

@@ -43,7 +43,7 @@ export class MemoryLog implements ReplicaLog {
   pinned = 0;
   cleaned: ReplicaLog['cleaned'] = { gapsBelow: 0 as Offset, goneTo: 0 as Offset };
   producers: ReplicaLog['producers'] = {
-    knows: () => false,
+    checksSequence: () => false,
     check: () => Errors.NONE,
     lastBatches: (endOffset) => this.#state.lastBatches(endOffset),
   };
@@ -213,6 +213,7 @@ export class MemoryLog implements ReplicaLog {
     this.#epochs.clear();
     this.#state.clear();
     this.startOffset = this.writtenOffset = this.flushedOffset = this.highWatermark = offset;
+    if (offset > 0) this.owner.onSkipped?.(this);
   }
 
   raiseStartOffset(offset: Offset): void {

@@ -38,6 +38,12 @@ export interface LeaderAppend {
   readonly recordErrors?: readonly RecordError[];
 }
 
+interface LeaderLog {
+  readonly settings: TopicConfiguration;
+  readonly producers: ProducerState;
+  readonly directory: { producerExpirationMs(): number };
+}
+
 const NO_TIMESTAMP = -1 as Timestamp;
 
 /** Validates batches. Returns them ready for offset assignment, or the result if they are rejected or duplicates. */
@@ -45,7 +51,7 @@ export function prepareLeaderAppend(
   batches: Buffer,
   origin: AppendOrigin,
   wall: Timestamp,
-  { settings, producers }: { readonly settings: TopicConfiguration; readonly producers: ProducerState },
+  { settings, producers, directory }: LeaderLog,
   transactionVersion: number,
   inspection?: BatchInspection,
 ): Buffer | LeaderAppend {
@@ -59,7 +65,7 @@ export function prepareLeaderAppend(
   // Accept a duplicate even if it now fails validation, because the topic's limits or the time have changed. If it were
   // rejected, the producer would split the batch and write its records a second time (I1).
   if (!Buffer.isBuffer(prepared) && !isDuplicate(batches, producers)) return rejectAppend(prepared);
-  const result = producers.check(batches, 0, transactionVersion);
+  const result = producers.check(batches, 0, transactionVersion, wall - directory.producerExpirationMs());
   if (result === Errors.NONE) return prepared as Buffer;
   if (typeof result === 'number')
     return rejectAppend({

@@ -8,6 +8,7 @@ import {
   type Logger,
   type MemoryBudget,
   type Metrics,
+  nodeSettings,
   type Offset,
   type PartStatus,
   type Slots,
@@ -81,6 +82,8 @@ export interface LogDirectoryOptions {
   readonly unflushedLogsMax?: number | undefined;
   /** Awaited before a log gets compaction gaps, so that the node can lock out older versions that cannot read them. */
   readonly beforeGaps?: () => Promise<void>;
+  /** Returns the current `producer.id.expiration.ms`, which can change at runtime. */
+  readonly producerExpirationMs?: () => number;
   /** If false, each log flushes its own segments. An existing journal is still replayed. */
   readonly journal?: JournalOptions | false;
   /** The size of the file that keeps space for the metadata log in the home directory. If omitted, there is none. */
@@ -95,6 +98,7 @@ const CALLS_MAX = 6;
 const SHARED_CALLS_MAX = 8;
 /** The calls that the home directory has in flight, if the node has other directories. */
 const HOME_CALLS_MAX = 10;
+const PRODUCER_EXPIRATION_MS = nodeSettings['producer.id.expiration.ms'].default;
 
 /** The resources that all logs in one directory share. If the directory fails, all of its logs fail. */
 export class LogDirectory {
@@ -126,6 +130,7 @@ export class LogDirectory {
   readonly replicas: ReplicaDirectories;
   readonly removals: DelayedRemovals;
   readonly beforeGaps: () => Promise<void>;
+  readonly producerExpirationMs: () => number;
   readonly backlog: DirectoryBacklog;
   /** The number of logs in this directory. */
   replicaCount = 0;
@@ -182,6 +187,7 @@ export class LogDirectory {
     this.snapshotIntervalBytes = options.snapshotIntervalBytes ?? 64 * 1024 * 1024;
     this.openFiles = home?.openFiles.sharedWith(files) ?? openFilesOf(options);
     this.unflushedLogs = home?.unflushedLogs ?? new UnflushedLogs(options.unflushedLogsMax ?? 4096);
+    this.producerExpirationMs = options.producerExpirationMs ?? (() => PRODUCER_EXPIRATION_MS);
     this.beforeGaps = options.beforeGaps ?? (() => Promise.resolve());
     const indexBytesMax = options.indexBytesMax ?? 32 * 1024 * 1024;
     this.loadedIndexes = home?.loadedIndexes ?? new LoadedIndexes(LOOKUP_INDEXES, indexBytesMax);

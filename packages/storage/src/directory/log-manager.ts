@@ -42,8 +42,6 @@ export interface LogManagerOptions extends LogDirectoryOptions {
   /** The time between checkpoints of recovery points and high watermarks. */
   readonly checkpointIntervalMs?: number;
   readonly retentionIntervalMs?: number;
-  /** Returns the current `producer.id.expiration.ms`, which can change at runtime. */
-  readonly producerExpirationMs?: () => number;
   /** How many unflushed batches of idempotent producers the logs may remember. Each takes about 100 bytes. */
   readonly unflushedBatchesMax?: number;
   readonly scrubIntervalMs?: number;
@@ -476,7 +474,9 @@ export class LogManager {
       this.#retentionClock.persist();
       for (const log of this.#logs) {
         if (log.segments.length > 0) log.cleanup.deleteOldSegments(this.#retentionClock.time);
-        log.producers.expire(now, this.#options.producerExpirationMs?.() ?? DAY);
+        log.producers.expire(now, log.directory.producerExpirationMs(), (id, last) =>
+          log.owner.onProducerExpired?.(log, id, last),
+        );
       }
     }
   }

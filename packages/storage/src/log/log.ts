@@ -109,6 +109,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     this.#lazyFiles = files;
     this.#epochs = state.epochs;
     this.producers = state.producers;
+    this.producers.unseenBelow = checkpoint.gapsBelow ?? (0 as Offset);
     this.#startOffset = checkpoint.logStartOffset;
     this.#durableStartOffset = checkpoint.logStartOffset;
     this.#flushedStartOffset = checkpoint.logStartOffset;
@@ -368,6 +369,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   /** Called on a follower if the leader's log is compacted: that log has gaps, and may lack tombstones and markers. */
   expectGaps(gapsBelow: Offset, goneTo: Offset, tombstonesGoneTo: Offset = goneTo): void {
     this.cleanup.expectGaps(gapsBelow, goneTo, tombstonesGoneTo);
+    if (gapsBelow > this.producers.unseenBelow) this.producers.unseenBelow = gapsBelow;
   }
 
   /** Appends the leader's batches unchanged. The first must start at `endOffset`, unless `expectGaps` allows a gap. */
@@ -449,6 +451,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     if (this.#lazyCleanup !== undefined) this.#lazyCleanup.cleaned = NEVER_CLEANED;
     const persist = () => this.#flushCheckpoint();
     writer.resetTo(offset, persist, () => this.leaveJournal().then(resetFiles));
+    if (offset > 0) this.owner.onSkipped?.(this);
   }
 
   /** Hides the records below `offset` at once. Their segments are deleted when the new start offset is durable. */

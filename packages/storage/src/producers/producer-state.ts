@@ -29,6 +29,8 @@ import { checkAnySequence, checkDataBatch, checkTransactionMarker } from './tran
 /** Duplicates are detected among this many recent batches, the most that a producer has in flight (KIP-98). */
 const DUPLICATE_WINDOW = 5;
 const SEQUENCES = 2 ** 31;
+/** Sequences wrap around (I7). One that is at most this far below a producer's last one is old, and any other is ahead. */
+const OLD_SEQUENCES = 2 ** 24;
 /** An empty map that all partitions without idempotent producers share, to save memory. It is never modified. */
 const NO_PRODUCERS = new Map<ProducerId, ProducerHistory>();
 const NO_END = Number.POSITIVE_INFINITY;
@@ -53,6 +55,8 @@ export class ProducerState {
   #producers = NO_PRODUCERS;
   /** No truncation or snapshot is expected below this offset. */
   settledOffset = 0 as Offset;
+  /** Below this offset, compaction may have removed batches before this state could see them. */
+  unseenBelow = 0 as Offset;
   /** Counts the replayed batches. `limitProducerHistory` resets it. */
   untrimmedBatches = 0;
   /** Set if the log was copied from another cluster and then promoted. */
@@ -94,12 +98,34 @@ export class ProducerState {
     return this.#transactions;
   }
 
-  /** Returns NONE if the batch is next in sequence, the original's entry if it is a duplicate, or else an error. */
-  check(batch: Buffer, at: number, transactionVersion = 0): ErrorCode | ProducerStateEntry {
+  /** False if `check` may accept the batch without knowing that the log has the producer's previous one. */
+  checksSequence(batch: Buffer): boolean {
+    const last = this.#local(producerIdOf(batch))?.last;
+    return last !== undefined && last.lastSequence !== UNKNOWN_SEQUENCE && !this.#mayFollowUnseen(last, batch, 0);
+  }
+
+  /** Whether the batch skips sequences that the producer may have used for batches which this state has not seen. */
+  #mayFollowUnseen(last: ProducerStateEntry, batch: Buffer, at: number): boolean {
+    if (last.lastOffset + 1 >= this.unseenBelow || last.transactionStart !== NO_OFFSET) return false;
+    const first = baseSequenceOf(batch, at);
+    if (producerEpochOf(batch, at) !== last.epoch) return producerEpochOf(batch, at) > last.epoch && first !== 0;
+    return (last.lastSequence + 1 - first + SEQUENCES) % SEQUENCES > OLD_SEQUENCES;
+  }
+
+  /**
+   * Returns NONE if the batch is next in sequence, the original's entry if it is a duplicate, or else an error.
+   *
+   * Compaction removes the last batches of an expired producer, and may keep earlier ones. A state that was built from
+   * those has an outdated sequence. So if that is possible, and the entry's timestamp is before `expiredBefore`, the
+   * producer may skip ahead, as it may on a replica where it has expired (I3).
+   */
+  check(batch: Buffer, at: number, transactionVersion = 0, expiredBefore = -NO_END): ErrorCode | ProducerStateEntry {
     const known = this.#local(producerIdOf(batch, at));
     if (known === undefined) return checkAnySequence(undefined, batch, at, transactionVersion);
     const { last } = known;
-    if (last.lastSequence === UNKNOWN_SEQUENCE) return checkAnySequence(last, batch, at, transactionVersion);
+    const mayBeOutdated = last.timestamp < expiredBefore && this.#mayFollowUnseen(last, batch, at);
+    if (mayBeOutdated || last.lastSequence === UNKNOWN_SEQUENCE)
+      return checkAnySequence(last, batch, at, transactionVersion);
     const epoch = producerEpochOf(batch, at);
     const first = baseSequenceOf(batch, at);
     const isNext = first === (epoch === last.epoch ? (last.lastSequence + 1) % SEQUENCES : 0);
@@ -224,6 +250,7 @@ export class ProducerState {
   /** Restores the state at `endOffset`. A producer with no known batch below that offset is forgotten. */
   truncateTo(endOffset: Offset): void {
     if (this.settledOffset > endOffset) this.settledOffset = endOffset;
+    if (this.unseenBelow > endOffset) this.unseenBelow = endOffset;
     this.promotion = promotionBelow(this.promotion, endOffset);
     for (const [id, batches] of this.#producers) if (!batches.truncateTo(endOffset)) this.#producers.delete(id);
     const open = this.#openTransactions();
@@ -243,11 +270,14 @@ export class ProducerState {
    * Forgets producers that have been idle for `afterMs` and have no open transaction. Idle time counts from the first
    * call that sees their latest batch, because record timestamps can be arbitrary.
    */
-  expire(now: Instant, afterMs: number): void {
+  expire(now: Instant, afterMs: number, onExpired?: (id: ProducerId, last: ProducerStateEntry) => void): void {
     for (const [id, batches] of this.#producers) {
       const { last, idleSince: since } = batches;
       if (since === undefined) batches.idleSince = now;
-      else if (last.transactionStart === NO_OFFSET && now - since >= afterMs) this.#producers.delete(id);
+      else if (last.transactionStart === NO_OFFSET && now - since >= afterMs) {
+        this.#producers.delete(id);
+        onExpired?.(id, last);
+      }
     }
   }
 
@@ -258,6 +288,7 @@ export class ProducerState {
   become(rebuilt: ProducerState): void {
     const unindexed = this.#transactions?.aborted ?? [];
     this.#producers = new Map(this.#producers);
+    if (rebuilt.unseenBelow > this.unseenBelow) this.unseenBelow = rebuilt.unseenBelow;
     for (const [id, history] of rebuilt.#producers) {
       const own = this.#producers.get(id)?.last;
       if (own === undefined || !reflectsDeletedBatches(own, history.last)) this.#producers.set(id, history);

@@ -89,6 +89,7 @@ function emptyState(log: RebuiltLog, offset: Offset): StateAt {
 function continued(log: RebuiltLog, offset: Offset, producers: ProducerState): StateAt {
   producers.promotion = promotionBelow(log.producers.promotion, offset);
   producers.pendingMarkers = log.producers.pendingMarkers;
+  producers.unseenBelow = log.gapsBelow;
   return { offset, producers };
 }
 

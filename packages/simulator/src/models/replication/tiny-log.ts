@@ -30,7 +30,7 @@ export class TinyLog implements ReplicaLog {
   readonly topicName: string;
   readonly partition: number;
   readonly startOffset = 0 as Offset;
-  readonly producers = { knows: () => false, check: () => Errors.NONE, lastBatches: () => new Map() };
+  readonly producers = { checksSequence: () => false, check: () => Errors.NONE, lastBatches: () => new Map() };
   records: readonly ReplicaRecord[];
   /** The records that survive a power loss, which also undoes an unflushed truncation. */
   stored: readonly ReplicaRecord[];

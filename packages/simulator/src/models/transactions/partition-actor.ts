@@ -84,7 +84,7 @@ export class PartitionActor
       nodeId: HERE,
       brokerEpoch: 1 as BrokerEpoch,
       lagMaxMs: 1000,
-      rejectedBatches: new RejectedBatches(this.#timers, 0),
+      rejectedBatches: new RejectedBatches(this.#timers, () => 0, 0),
       peers: {
         eligible: () => true,
         epochOf: () => 1 as BrokerEpoch,
