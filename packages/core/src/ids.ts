@@ -31,6 +31,14 @@ export type Timestamp = Branded<number, 'Timestamp'>;
 /** The largest int32 of the protocols, which is also the longest delay of `setTimeout`. */
 export const INT32_MAX = 2 ** 31 - 1;
 
+/**
+ * Limits a number to ±(2^53 - 1). A Kafka client may commit any 64-bit offset, and a mirror copies any timestamp. A
+ * larger one would make a whole gRPC message fail, including its other entries.
+ */
+export function clampToSafeInteger(number: number): number {
+  return Math.max(Math.min(number, Number.MAX_SAFE_INTEGER), Number.MIN_SAFE_INTEGER);
+}
+
 export const NO_OFFSET = -1 as Offset;
 export const NO_EPOCH = -1 as LeaderEpoch;
 export const NO_LEADER = -1 as NodeId;

@@ -1,4 +1,4 @@
-import { byTopic, Errors, uuidFromBytes } from '@moldau/core';
+import { byTopic, clampToSafeInteger, Errors, uuidFromBytes } from '@moldau/core';
 import { type RequestInputOf, type ResponseOf, readAssignment } from '@moldau/kafka-protocol';
 import { messages, type Sendable } from '@moldau/rpc';
 import type { KafkaCalls, Reply } from './kafka-calls.ts';
@@ -162,7 +162,7 @@ export function groupOffsets({
       topic: name,
       partition: partition.partitionIndex,
       error: partition.errorCode,
-      offset: partition.committedOffset,
+      offset: clampToSafeInteger(partition.committedOffset),
       leaderEpoch: partition.committedLeaderEpoch,
       metadata: partition.metadata ?? '',
     })),

@@ -1,4 +1,4 @@
-import { Errors, partitionName, type Uuid, uuidToBytes, ZERO_UUID } from '@moldau/core';
+import { clampToSafeInteger, Errors, partitionName, type Uuid, uuidToBytes, ZERO_UUID } from '@moldau/core';
 import type { RequestInputOf } from '@moldau/kafka-protocol';
 import { messages } from '@moldau/rpc';
 import type { KafkaCalls, Reply } from './kafka-calls.ts';
@@ -85,7 +85,7 @@ export function listOffsets(
         partition: partitionIndex,
         error: errorCode,
         offset,
-        timestamp,
+        timestamp: clampToSafeInteger(timestamp),
         leaderEpoch,
         topicId: errorCode === Errors.NONE ? uuidToBytes(ids.get(name)!) : Buffer.alloc(0),
       })),

@@ -1,5 +1,5 @@
 import type { GroupSurvey, TopicCommits } from '@moldau/coordinator';
-import type { NodeId } from '@moldau/core';
+import { clampToSafeInteger, type NodeId } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
 import type { LagHistory } from './lag-history.ts';
@@ -122,12 +122,4 @@ function aggregate(parts: readonly WithStatus<{ readonly lag: number }>[]): With
     worst = worstLagStatus(worst, status);
   }
   return { lag: clampToSafeInteger(sum), verdict: worst };
-}
-
-/**
- * Caps a number at 2^53 - 1. A client may commit any 64-bit offset, and a larger one would make the whole stats message
- * fail, including the other groups in it.
- */
-function clampToSafeInteger(number: number): number {
-  return Math.min(number, Number.MAX_SAFE_INTEGER);
 }

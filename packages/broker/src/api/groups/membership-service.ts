@@ -1,4 +1,4 @@
-import { Errors, NO_EPOCH, uuidFromBytes } from '@moldau/core';
+import { clampToSafeInteger, Errors, NO_EPOCH, uuidFromBytes } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import { committedQuery } from '@moldau/translation';
 import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
@@ -20,7 +20,7 @@ export function membershipService(broker: ApiBroker, clients: ClientMethods): Se
             topic,
             partition: partition.partitionIndex,
             error: partition.errorCode ?? Errors.NONE,
-            offset: partition.committedOffset,
+            offset: clampToSafeInteger(partition.committedOffset),
             leaderEpoch: partition.committedLeaderEpoch ?? NO_EPOCH,
             hasExactEpoch: 'hasExactEpoch' in partition,
             metadata: partition.metadata ?? '',
