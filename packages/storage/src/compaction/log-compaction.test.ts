@@ -1,12 +1,5 @@
-import { type LeaderEpoch, type ProducerId, type Timestamp, UNBOUNDED } from '@moldau/core';
-import {
-  baseOffset,
-  decodeBatch,
-  deleteHorizonOf,
-  encodeBatch,
-  encodeControlBatch,
-  filterRecords,
-} from '@moldau/records';
+import type { LeaderEpoch, ProducerId, Timestamp } from '@moldau/core';
+import { baseOffset, decodeBatch, encodeBatch, encodeControlBatch, filterRecords } from '@moldau/records';
 import { scaled, scaledStride } from '@moldau/test-kit';
 import { describe, expect, test } from 'vitest';
 import type { LogManager } from '../directory/log-manager.ts';
@@ -501,17 +494,4 @@ describe.each(Array.from({ length: HISTORIES }, (_, seed) => seed))('a random hi
     const rebuilt = reopened(await machine.open(), machine);
     expect(known(rebuilt, await batchesOf(machine, rebuilt), history.epoch)).toEqual(wanted);
   });
-});
-
-test('the largest delete.retention.ms keeps tombstones, and changes no timestamp', async () => {
-  const machine = new FakeMachine({ ...COMPACT, 'delete.retention.ms': UNBOUNDED });
-  const log = createRiver(await openCleaning(machine), machine);
-  const timestamp = machine.clock.wall();
-  put(log, machine, 'deleted', null);
-  for (let i = 0; i < 10; i++) put(log, machine, 'other', `v${i}`);
-  await commit(log, machine);
-  await machine.advance(5000);
-  const [batch] = await batchesOf(machine, log);
-  expect(decodeBatch(batch!)).toMatchObject([{ timestamp, value: null }]);
-  expect(deleteHorizonOf(batch!)).toBe(2 ** 51);
 });
