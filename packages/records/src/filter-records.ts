@@ -143,7 +143,7 @@ function timeDelta(record: Buffer): number {
  * Re-encodes a record's timestamp delta after the base timestamp of its batch has changed. A mirror copies any 64-bit
  * timestamp, and the difference of two smaller ones may exceed 2^53 too, so a number could not hold the delta.
  */
-function withTimeDelta(record: Buffer, shift: bigint): Buffer {
+export function withTimeDelta(record: Buffer, shift: bigint): Buffer {
   const reader = new ByteReader(record);
   reader.varint();
   const head = new ByteWriter(1 + VARLONG_BYTES_MAX);

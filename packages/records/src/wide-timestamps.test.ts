@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { Field, HEADER_BYTES } from './batch-header.ts';
 import { decodeBatch } from './decode-batch.ts';
 import { encodeBatch } from './encode-batch.ts';
-import { filterRecords } from './filter-records.ts';
-import { exactTimestamps, withExactTimeDelta } from './wide-timestamps.ts';
+import { filterRecords, withTimeDelta } from './filter-records.ts';
+import { exactTimestamps } from './wide-timestamps.ts';
 
 const MILLISECONDS = 1_799_563_691_123n;
 const NANOSECONDS = 1_799_563_691_123_456_789n;
@@ -14,7 +14,7 @@ function mixedBatch(): Buffer {
   const record = { key: Buffer.from('k'), value: null, timestamp: 0 as Timestamp };
   const plain = encodeBatch({ records: [record, record] });
   const second = (HEADER_BYTES + plain.length) / 2;
-  const moved = withExactTimeDelta(plain.subarray(second), MILLISECONDS - NANOSECONDS);
+  const moved = withTimeDelta(plain.subarray(second), MILLISECONDS - NANOSECONDS);
   const batch = Buffer.concat([plain.subarray(0, second), moved]);
   batch.writeInt32BE(batch.length - Field.leaderEpoch, Field.batchLength);
   batch.writeBigInt64BE(NANOSECONDS, Field.baseTimestamp);
