@@ -22,7 +22,7 @@ export interface ProcessingOptions {
    */
   readonly deadLetterTopic?: string | Topic | undefined;
   /**
-   * After this long without a record, a partition no longer holds the watermark back, and its event time advances with
+   * After this long without a readable record, a partition no longer holds the watermark back, and its event time advances with
    * the clock. Defaults to 10,000. With `Infinity` only records advance event time.
    */
   readonly idleMs?: number | undefined;
@@ -59,7 +59,7 @@ export interface TopologyRunOptions extends ProcessingOptions {
    */
   readonly replicationFactor?: number | undefined;
   /**
-   * Continues with a warning after lost offsets or misplaced keys. The affected results are lost or repeated. First
+   * Continues with a warning after lost offsets, missed tombstones or misplaced keys. The affected results are lost or repeated. First
    * delete the state directory of every process, and restart without it once all tasks run.
    */
   readonly acceptDataLoss?: boolean | undefined;

@@ -22,6 +22,7 @@
 // A task stops in two steps, because a round may still be using its state. `stop` takes it out of `running` at once.
 // `reconcile`, between two rounds, then lets it write a checkpoint and close its file. Only after that can a restore begin.
 import { MoldauError, type TopicPartition } from '@moldau/client';
+import { libraryConsumerOf } from '@moldau/client/internal';
 import { partitionName } from '@moldau/core';
 import type { RestoreProgress, TaskStatus } from '../run-contract.ts';
 import { mayPass } from '../runtime/retry.ts';
@@ -150,8 +151,11 @@ export class AssignedTask {
   /** The offsets come from the task's own record, because those of a group expire. */
   #resume({ inputs, state }: Task): void {
     const { consumer } = this.#host;
-    for (const partition of this.#partitions)
-      consumer.seek(partition, { offset: inputs.get(partitionName(partition))?.position ?? state.position(partition) });
+    for (const partition of this.#partitions) {
+      const input = inputs.get(partitionName(partition));
+      consumer.seek(partition, input?.readerPosition ?? { offset: state.position(partition) });
+      libraryConsumerOf(consumer).takeLoss(partition); // It was found at another position.
+    }
     consumer.resume(this.#partitions);
   }
 }

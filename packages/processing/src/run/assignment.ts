@@ -136,10 +136,10 @@ export class Assignment {
     if (former !== undefined) this.#host.environment.reporter.stalls.delete(former.reader.consumer);
     this.#detached = undefined;
     if (inputs.length === 0) return undefined;
-    const assignments = inputs.map(({ topic, partition, position }) => ({
+    const assignments = inputs.map(({ topic, partition, readerPosition }) => ({
       topic,
       partition,
-      from: { offset: position },
+      from: readerPosition,
     }));
     const consumer = this.#host.client.consumer({ assignments, autoOffsetReset: 'none', ...FETCHING });
     this.#detached = { inputs, reader: new InputReader(consumer, this.#host.environment) };

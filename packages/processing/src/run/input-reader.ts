@@ -42,6 +42,8 @@ export class InputReader {
     for (const input of this.#inputs.values()) this.#steer(input);
     const records = await consumer.poll({ timeoutMs, signal: this.#environment.ending });
     const inputs = this.#use(current());
+    const { positionOf, takeLoss } = libraryConsumerOf(consumer);
+    for (const input of inputs) input.deletions?.observe(positionOf(input)?.compactedTo, takeLoss(input)?.removedTo);
     this.#add(records);
     const unserved = new Set(consumer.unserved.map(partitionName));
     for (const input of inputs) this.#observe(input, unserved);
@@ -80,7 +82,7 @@ export class InputReader {
 
   #steer(input: Input): void {
     const partition = { topic: input.topic, partition: input.partition };
-    if (input.reposition()) this.consumer.seek(partition, { offset: input.position });
+    if (input.reposition()) this.consumer.seek(partition, input.readerPosition);
     const { isFull } = input;
     if (isFull === this.#paused.has(input)) return;
     this.#paused[isFull ? 'add' : 'delete'](input);

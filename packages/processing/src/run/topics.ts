@@ -169,10 +169,9 @@ export class Topics {
 }
 
 function internalTopics(plan: Plan): NewTopic[] {
-  const hasLateRecords = plan.stepsOf('stateful').some(({ operator }) => operator.rejectsLateRecords);
   return [
     ...plan.changelogs.map((name) => ({ name, configs: CHANGELOG })),
     ...plan.stepsOf('receive').map(({ topic }) => ({ name: topic.name, configs: PURGED })),
-    ...(hasLateRecords ? [{ name: plan.lateTopic, configs: { 'cleanup.policy': 'delete' } }] : []),
+    ...(plan.hasLateRecords ? [{ name: plan.lateTopic, configs: { 'cleanup.policy': 'delete' } }] : []),
   ];
 }

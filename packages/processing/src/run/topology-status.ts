@@ -76,9 +76,7 @@ export function topologyDetails(
       return { topic, role: 'input', multipleOf: tasks[0]?.environment.layout.multipleOf(topic) };
     }),
     { topic: plan.tasksTopic, role: 'internal' },
-    ...(plan.stepsOf('stateful').some(({ operator }) => operator.rejectsLateRecords)
-      ? [{ topic: plan.lateTopic, role: 'late' } as const]
-      : []),
+    ...(plan.hasLateRecords ? [{ topic: plan.lateTopic, role: 'late' } as const] : []),
     ...(deadLetterTopic === undefined ? [] : [{ topic: deadLetterTopic, role: 'dead-letters' } as const]),
   ];
   const details = { steps, topics: distinctBy(topics, ({ topic, role }) => `${role} ${topic}`) };

@@ -7,6 +7,8 @@ const TIMESTAMP_MARGIN_MS = 10_000;
 
 /** What a topic requires of a record. */
 export interface TopicLimits {
+  /** Whether the broker sets the timestamps. */
+  readonly isAppendTime?: boolean;
   /** The most that `sizeOf` may return. */
   readonly recordBytes: number;
   readonly needsKey: boolean;

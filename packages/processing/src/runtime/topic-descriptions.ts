@@ -59,6 +59,7 @@ export async function describeTopics(
       const isAppendTime = setting('message.timestamp.type') === 'LogAppendTime';
       const facts = {
         timestampMs: isAppendTime ? undefined : { before: bound('before'), after: bound('after') },
+        isAppendTime,
         clusterId,
         id,
         partitions: partitions.length,

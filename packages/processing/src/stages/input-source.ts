@@ -24,6 +24,7 @@ export class InputSource extends Source<InputStep> {
   readonly channels: readonly Partition[];
   readonly #topic: Topic;
   readonly #usesTime: boolean;
+  readonly #hasAppendTimes: boolean;
   /** The names under which a table with several positions stores this one. */
   readonly #joins: readonly string[];
   /** Combines the watermarks of several partitions. */
@@ -41,6 +42,7 @@ export class InputSource extends Source<InputStep> {
     const joins = plan.joinsOf(step).map(({ name }) => name);
     this.#topic = step.kind === 'table' ? { ...step.topic, value: nullable(step.topic.value) } : step.topic;
     this.#usesTime = plan.usesTimeOf(step);
+    this.#hasAppendTimes = step.kind === 'stream' && host.environment.limitsOf(step.topic.name).isAppendTime === true;
     this.#joins = readers.length > 1 ? joins : [];
     this.channels = inputs.map((input) => {
       const known = committed.get(progressKey(input, host.partition));
@@ -82,7 +84,8 @@ export class InputSource extends Source<InputStep> {
       const [key, times] = [progressKey(input, this.host.partition), [streamTime, idleMs]];
       const own = this.#joins.map((name) => ({ name, offset: queue.offset, times }));
       const joins = [...(progress.get(key)?.joins ?? []), ...own];
-      progress.set(key, { offset: input.offset, times, ...(joins.length > 0 && { joins }) });
+      const compactedTo = input.deletions?.compactedTo;
+      progress.set(key, { offset: input.offset, times, compactedTo, ...(joins.length > 0 && { joins }) });
     }
   }
 
@@ -107,11 +110,14 @@ export class InputSource extends Source<InputStep> {
     return this.step.kind === 'table' ? END_OF_TIME : streamTime;
   }
 
-  /** One time in the future would make all following records late, so it is rejected, or else ignored. */
+  /**
+   * One time in the future would make all following records late, so it is rejected, or else ignored. Only a broker's
+   * timestamp shows a replay that it was in the future. A producer's may be any earlier time, such as that of an order.
+   */
   #headOf(channel: Partition, { key, value, raw: origin }: TypedRecord): Head {
     const now = this.host.environment.ports.clock.wall();
     const time = this.#eventTime(value, origin, now);
-    const isAhead = isInFuture(time, now);
+    const isAhead = isInFuture(time, this.#hasAppendTimes ? Math.min(origin.timestamp, now) : now);
     if (isAhead && this.#usesTime)
       throw new RangeError(`the event time ${new Date(time).toISOString()} is more than a minute ahead of the clock`);
     const streamTime = isAhead ? channel.streamTime : Math.max(channel.streamTime, time);

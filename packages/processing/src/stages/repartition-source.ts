@@ -87,7 +87,7 @@ export class RepartitionSource extends Source<ReceiveStep> {
     if ('heldBy' in carried) {
       const take = () => this.#takeReport(sender, carried);
       // The watermark of an idle sender has advanced with the clock, and its next record may be earlier.
-      if (!this.#isOrdered || carried.idleUpTo !== undefined) return { sortTime: NO_TIME, take };
+      if (!this.#isOrdered || carried.idleUpTo !== undefined) return { sortTime: NO_TIME, isReport: true, take };
       return {
         sortTime: lowest,
         isReport: true,

@@ -81,15 +81,18 @@ export class SourceMerge {
     return partitions.length === 0 ? undefined : { catchUp, partitions };
   }
 
-  /** Takes up to `limit` records. Resolves to their number, in which advancing only the time counts as one. */
+  /**
+   * Takes up to `limit` records. Resolves to their number, in which advancing only the time counts as one. Reports are
+   * free, because each task gets one from every sender, and they would fill a small round.
+   */
   async take(limit: number): Promise<number> {
     const since = this.wait?.since;
     this.wait = undefined;
     for (const { channel } of this.#entries) channel.queue.isAwaited = false;
-    let taken = 0;
+    let [taken, reports] = [0, 0];
     let awaited: Omit<Wait, 'since'> | undefined;
     let timerLimitAt: number | undefined;
-    for (; taken < limit; taken++) {
+    for (; taken - reports < limit; taken++) {
       let first: Entry | undefined;
       let hasShort = false;
       for (const entry of this.#entries) {
@@ -118,17 +121,19 @@ export class SourceMerge {
         taken++;
         break;
       }
-      if (channel.lookAhead === undefined && !head!.isReport && sortTime !== NO_TIME)
+      if (head!.isReport) reports++;
+      else if (channel.lookAhead === undefined && sortTime !== NO_TIME)
         for (const table of this.#tables)
           for (const row of table.lookAhead!.takeUpTo(sortTime)) await table.takeEarly!(row, sortTime, taken);
       if (!channel.lookAhead?.pass(channel.queue.next!) || sortTime === NO_TIME) head!.take(taken);
       first.head = undefined;
       channel.queue.take();
+      channel.input.took(head!.isUnreadable === true);
     }
     const now = this.#host.environment.ports.clock.now();
     if (taken > 0) this.tookAt = now;
     if (awaited !== undefined) this.wait = { ...awaited, since: taken > 0 ? now : (since ?? now) };
-    return taken;
+    return Math.max(taken - reports, Math.min(taken, 1));
   }
 
   #advance(sortTime: number): void {
@@ -141,6 +146,7 @@ export class SourceMerge {
     const record = queue.next!;
     const failed = (error: unknown): Head => ({
       sortTime: NO_TIME,
+      isUnreadable: true,
       take: () => this.#host.output.fail(step, record, error),
     });
     try {

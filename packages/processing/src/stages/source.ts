@@ -16,6 +16,7 @@ export interface Head {
   /** With NO_TIME it waits for no other channel. */
   readonly sortTime: number;
   readonly isReport?: boolean;
+  readonly isUnreadable?: boolean;
   /** Advances the channel's watermark to the sort time of the record that is taken next, which may be another's. */
   advance?(sortTime: number): void;
   take(order: number): void;

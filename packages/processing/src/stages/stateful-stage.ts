@@ -16,6 +16,8 @@ const TIMERS_PER_RECORD = 2;
 const EXTRA_TIMERS_MAX = 10_000;
 /** Fewer if their results may need slow calls, because a round is committed only when those have ended. */
 const EXTRA_CALLS_PER_RECORD = 50;
+/** A round leaves the other timers to the next once it has fired those of this much state, unless their order matters. */
+const TIMER_BYTES_MAX = 1024 * 1024;
 /** A timer of the wall clock waits for the records that were acknowledged at least this long before its time. */
 const UNREAD_MS_MAX = 1000;
 
@@ -43,7 +45,7 @@ export class StatefulStage {
   #closedTo: number;
   #items: Item[] = [];
   #budget = new OutputBudget(false);
-  #timers = { fired: 0, left: 0, extra: 0, before: 0 };
+  #timers = { fired: 0, left: 0, extra: 0, before: 0, bytes: 0, regular: 0 };
 
   constructor(host: StageHost, step: StatefulStep, store: Store, times: readonly number[]) {
     const [closedTo = NO_TIME, unemittedTo = NO_TIME] = times;
@@ -92,6 +94,8 @@ export class StatefulStage {
     this.#budget = new OutputBudget(round.size > 1);
     this.#timers = {
       fired: 0,
+      bytes: 0,
+      regular: round.size * TIMERS_PER_RECORD,
       left: round.size * TIMERS_PER_RECORD,
       extra: this.hasOrderedTimers ? (this.#hasCalls ? round.size * EXTRA_CALLS_PER_RECORD : EXTRA_TIMERS_MAX) : 0,
       before: this.hasOrderedTimers ? leftFrom - this.#delayMs : Number.POSITIVE_INFINITY,
@@ -155,6 +159,7 @@ export class StatefulStage {
       const timer = this.#store.firstTimer();
       this.hasDueTimers = timer !== undefined && timer.at <= time;
       if (timer === undefined || !this.hasDueTimers || timers.left <= 0 || timer.at >= timers.before) return;
+      if (!this.#mayLoad(timer.entry)) return;
       const reached = Math.min(watermark, timer.at);
       const sortTime = reached + this.#delayMs - 0.5;
       await this.#fire(timer.key, timer.entry, {
@@ -163,6 +168,19 @@ export class StatefulStage {
         watermark: this.#heldBack(reached),
       });
     }
+  }
+
+  /**
+   * A timer's result is about as large as its state. Records of this round would overtake an ordered timer that is left, so
+   * then the round is repeated with a lower size, which does not limit the extra timers.
+   */
+  #mayLoad({ value }: Entry): boolean {
+    const timers = this.#timers;
+    if (!this.#timersHaveResults) return true;
+    if (!this.hasOrderedTimers && timers.bytes >= TIMER_BYTES_MAX) return false;
+    timers.bytes += value.length;
+    if (this.hasOrderedTimers && timers.fired < timers.regular) this.#budget.checkRound(timers.bytes);
+    return true;
   }
 
   async #fire(entryKey: Binary, entry: Entry, place: Place): Promise<void> {

@@ -1,8 +1,10 @@
 import type { ConsumerRecord, TopicPartition } from '@moldau/client';
+import type { ReaderPosition } from '@moldau/client/internal';
 import { type Clock, maxOf, minOf, partitionName } from '@moldau/core';
 import { ProgressWatch } from '../runtime/progress-watch.ts';
 import { senderOf } from '../stages/repartition-record.ts';
 import { InputQueue } from './input-queue.ts';
+import type { TableDeletions } from './table-deletions.ts';
 
 /** A partition with this much unprocessed input is paused. */
 const WAITING_BYTES_MAX = 1024 * 1024;
@@ -32,6 +34,8 @@ export interface InputOptions extends TopicPartition {
   readonly backlogEnd: number;
   readonly idleMs: number;
   readonly lookAheadBytes: number;
+  /** Only a table has it. */
+  readonly deletions?: TableDeletions | undefined;
 }
 
 /**
@@ -45,6 +49,7 @@ export class Input implements TopicPartition {
   readonly name: string;
   readonly queues: readonly InputQueue[];
   readonly backlogEnd: number;
+  readonly deletions: TableDeletions | undefined;
   readonly watch: ProgressWatch = new ProgressWatch();
   committedOffset: number;
   /** The offset of a failed record, before which processing stops. */
@@ -61,14 +66,17 @@ export class Input implements TopicPartition {
   #observedMs = 0;
   #quietMs = 0;
   #uncountedIdleMs = 0;
+  /** The last record that was taken could not be read. Such records advance no time, so more of them do not end the quiet. */
+  #isUnreadable = false;
 
-  constructor({ topic, partition, offsets, isBySender, backlogEnd, idleMs, lookAheadBytes }: InputOptions) {
+  constructor({ topic, partition, offsets, isBySender, backlogEnd, idleMs, lookAheadBytes, deletions }: InputOptions) {
     this.topic = topic;
     this.partition = partition;
     this.name = partitionName(this);
     this.queues = offsets.map((offset) => new InputQueue(offset, lookAheadBytes));
     this.committedOffset = this.offset;
     this.backlogEnd = backlogEnd;
+    this.deletions = deletions;
     this.#isBySender = isBySender && offsets.length > 1;
     this.#idleMs = idleMs;
     this.#observed = {
@@ -88,6 +96,11 @@ export class Input implements TopicPartition {
   /** The offset of the consumer's next record. */
   get position(): number {
     return this.#observed.position;
+  }
+
+  /** What a consumer must seek to. */
+  get readerPosition(): ReaderPosition {
+    return { offset: this.position, compactedTo: this.deletions?.compactedTo };
   }
 
   /** The partition is known to have all offsets below this one. */
@@ -130,7 +143,11 @@ export class Input implements TopicPartition {
   }
 
   get isIdle(): boolean {
-    return this.#quietMs >= this.#idleMs && this.#observed.isCurrent;
+    return this.#quietMs >= this.#idleMs && this.#observed.isCurrent && (!this.#isUnreadable || this.#isAtEnd);
+  }
+
+  get #isAtEnd(): boolean {
+    return this.#observed.position === this.#observed.end && this.lag === 0;
   }
 
   /** Whether the last record was written recently, and not read from a backlog. */
@@ -182,10 +199,16 @@ export class Input implements TopicPartition {
       if (this.#ends.at(-1)?.end === observed.end || this.#ends.length === ENDS_MAX) this.#ends.pop();
       this.#ends.push(observed);
     }
-    if (observed.position === observed.end && this.lag === 0) {
+    if (this.#isUnreadable ? observed.position === observed.end : this.#isAtEnd) {
       this.#quietMs += elapsedMs;
       this.#uncountedIdleMs += Math.max(Math.min(elapsedMs, this.#quietMs - this.#idleMs), 0);
-    } else this.#quietMs = this.#uncountedIdleMs = 0;
+    } else if (!this.#isUnreadable || observed.end === undefined) this.#quietMs = this.#uncountedIdleMs = 0;
+  }
+
+  /** Called for each record that is taken. */
+  took(isUnreadable: boolean): void {
+    if (!isUnreadable && this.#isUnreadable) this.#quietMs = this.#uncountedIdleMs = 0;
+    this.#isUnreadable = isUnreadable;
   }
 
   /** Moves the position to the short queue that is furthest behind. Returns whether the consumer must seek to it. */

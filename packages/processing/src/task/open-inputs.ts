@@ -3,7 +3,8 @@ import { maxOf, minOf, partitionName } from '@moldau/core';
 import type { LocalState } from '../state/local-state.ts';
 import type { Environment } from './environment.ts';
 import { Input } from './input.ts';
-import { type Continuation, needsReset, progressKey } from './task-records.ts';
+import { TableDeletions } from './table-deletions.ts';
+import { type Continuation, needsReset, progressKey, type TopicProgress } from './task-records.ts';
 
 export interface OpenOptions {
   readonly partition: number;
@@ -16,10 +17,11 @@ export interface OpenOptions {
 
 /** Returns the inputs by their names. Throws INVALID_CONFIG if records that the task needs are lost. */
 export function openInputs(
-  { layout, ports, idleMs, lookAheadBytes }: Environment,
+  environment: Environment,
   { partition: task, state, acceptDataLoss, bounds }: OpenOptions,
   { progress: committed, readTopics }: Continuation,
 ): Map<string, Input> {
+  const { layout, ports, idleMs, lookAheadBytes } = environment;
   const { plan } = layout;
   const reportLoss = (name: string, from: number, to: number) => {
     const what = `${name} has lost the offsets ${from} to ${to - 1}, which '${plan.name}' needs`;
@@ -65,7 +67,19 @@ export function openInputs(
     const offsets = wanted.map((offset) => Math.min(Math.max(offset, start), end));
     const looksAhead = source.kind === 'table' && source.time === undefined;
     const reading = { offsets, isBySender, backlogEnd: end, idleMs, lookAheadBytes: looksAhead ? lookAheadBytes : 0 };
-    inputs.set(name, new Input({ ...partition, ...reading }));
+    const deletions =
+      source.kind === 'table' ? new TableDeletions(environment, partition, markOf(known, stored, start)) : undefined;
+    inputs.set(name, new Input({ ...partition, ...reading, deletions }));
   }
   return inputs;
+}
+
+/** A join that loads the table anew takes the mark of its first fetch. One without a stored mark may need every tombstone. */
+function markOf(
+  known: TopicProgress | undefined,
+  offsets: readonly (number | undefined)[],
+  start: number,
+): number | undefined {
+  const lowest = minOf(offsets.map((offset) => offset ?? 0));
+  return lowest === 0 ? undefined : (known?.compactedTo ?? (lowest > start ? 0 : undefined));
 }

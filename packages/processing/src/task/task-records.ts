@@ -25,6 +25,8 @@ export interface TopicProgress {
   readonly senders?: readonly number[];
   /** For an ordered repartition, the offsets that the senders have reported for each partition of their topics. */
   readonly upstream?: readonly (readonly [topic: string, offsets: readonly number[]])[];
+  /** For a table, the deletion mark (core/src/log-position.ts). Earlier releases do not store it. */
+  readonly compactedTo?: number | undefined;
   /** For a table with several positions, that of each join. A new join has no offset. */
   readonly joins?: readonly { readonly name: string; readonly offset?: number; readonly times: readonly number[] }[];
 }

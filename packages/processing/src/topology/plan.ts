@@ -42,6 +42,11 @@ export class Plan {
     return this.stepsOf('stateful').some(({ operator }) => operator.clock === 'wall');
   }
 
+  /** Whether a step writes to the late topic. */
+  get hasLateRecords(): boolean {
+    return this.stepsOf('stateful').some(({ operator }) => operator.rejectsLateRecords);
+  }
+
   /** The compacted topics that hold the state of a task. */
   get changelogs(): string[] {
     return [this.tasksTopic, ...this.stepsOf('stateful').map(({ changelog }) => changelog)];

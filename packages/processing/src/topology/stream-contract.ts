@@ -193,7 +193,7 @@ export interface Windowed<State> {
 export interface TableJoinOptions<Row, Left extends boolean> {
   /** Whether a record without a match is joined with undefined. By default it has no result. */
   readonly left?: Left | undefined;
-  /** Returns the time from which a row applies. Defaults to its timestamp. With `() => 0` the table is loaded first. */
+  /** Returns a row's event time, which must not be in the future. Defaults to its timestamp. With `() => 0` the table is loaded first. */
   readonly time?: InputOptions<Row | null>['time'];
 }
 
