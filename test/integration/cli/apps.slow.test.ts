@@ -88,6 +88,13 @@ test('a sink without the permission to report runs as before, and one with the t
   expect((await run('apps list --json')).stdout).toBe('{"applications":[]}\n');
 });
 
+test('a status topic that an operator has created is no application before one has run', async () => {
+  await run('topics create early.moldau-status --partitions 2');
+  for (const user of ['root', 'viewer'])
+    expect((await run('apps list --json', user)).stdout).toBe('{"applications":[]}\n');
+  expect((await run('apps forget early')).code).toBe(0);
+});
+
 test("a failure is shown as text, and neither to a user without Read nor in doctor's bundle", async () => {
   const before = await run('doctor');
   const app = topology('broken');

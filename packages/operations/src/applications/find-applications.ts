@@ -103,7 +103,7 @@ export async function recognize(lookup: ApplicationLookup, candidate: Candidate)
   }
   const mayBeOwn = status !== undefined && !status.isMirrored;
   if (!mayBeOwn && (commit !== undefined || !isCompacted)) return undefined;
-  const inferred = await fromOffsets(lookup, name, tasks, mayBeOwn);
+  const inferred = await fromOffsets(lookup, name, tasks, mayBeOwn ? status : undefined);
   return inferred && { ...inferred, status };
 }
 
@@ -152,9 +152,11 @@ async function fromOffsets(
   lookup: ApplicationLookup,
   name: string,
   tasks: number,
-  hasStatus: boolean,
+  status: Status | undefined,
 ): Promise<Application | undefined> {
   const offsets = await unlessUnavailable(lookup, lookup.admin.groupOffsets(name, { signal: lookup.signal }));
+  if (status?.isUnused && offsets?.length === 0) return undefined;
+  const hasStatus = status !== undefined;
   const read = new Set(offsets?.map(({ topic }) => topic));
   const isFetched = await isConsumed(lookup, offsets?.filter(({ topic }) => topic === name + TASKS_SUFFIX) ?? []);
   if (isFetched || !read.delete(name + TASKS_SUFFIX))

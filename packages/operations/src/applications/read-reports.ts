@@ -46,6 +46,8 @@ export interface Status {
   readonly reports?: readonly Report[];
   /** The number of recent records in each partition. It is present only if the caller lacks Read. */
   readonly recent?: Readonly<Record<keyof typeof STATUS_PARTITIONS, number>>;
+  /** Whether nothing was ever written to the topic, as after an operator has created it. */
+  readonly isUnused?: boolean;
   /** Whether the topic has only the reports of another cluster. */
   readonly isMirrored?: boolean;
   /** Reads the last failure, which may be much older than the reports. */
@@ -58,6 +60,7 @@ export async function readStatus(lookup: ApplicationLookup, name: string, cluste
 
 async function read(lookup: ApplicationLookup, topic: string, cluster: string): Promise<Status> {
   const [running, other] = await recentRanges(lookup, topic);
+  if (running.to + other.to === 0) return { reports: [], isUnused: true };
   const tailOf = ({ from, to, ...log }: LogRange) =>
     to === 0 ? [] : lookup.records({ ...log, from: Math.max(Math.min(from, to - TAIL.min), to - TAIL.max, 0), to });
   let records: TextRecord[];
