@@ -11,7 +11,7 @@
 //             topology-status.ts.
 // task/       One task: task.ts. Its partitions, also added ones: layout.ts. Its polled records: input.ts. Its output and
 //             dead letters: task-output.ts. Its stored progress: task-records.ts, open-inputs.ts. Whether an input has
-//             caught up: catch-up.ts.
+//             caught up: catch-up.ts. Missed tombstones of a table: table-deletions.ts.
 // stages/     The order of records, and when one waits for another input: source-merge.ts. Delayed rows of a table:
 //             row-look-ahead.ts. Decoding, event time and idle partitions: input-source.ts. Repartitioning: send-stage.ts,
 //             repartition-source.ts. Watermarks of several inputs: watermarks.ts. Maps, filters and async steps:

@@ -36,7 +36,7 @@ async function tasksOf(app: Topology, partitions: number) {
   return { round, write, results: () => topics.all(out.name).length };
 }
 
-test.each([true, false])('reports do not crowd the records out of small rounds (ordered: %s)', async (ordered) => {
+test.each([true, false])('reports do not displace the records of small rounds (ordered: %s)', async (ordered) => {
   const app = topology('app');
   app
     .stream(input)

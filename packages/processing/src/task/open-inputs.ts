@@ -74,7 +74,7 @@ export function openInputs(
   return inputs;
 }
 
-/** A join that loads the table anew takes the mark of its first fetch. One without a stored mark may need every tombstone. */
+/** A join that loads the table again takes the mark of its first fetch. One without a stored mark may need every tombstone. */
 function markOf(
   known: TopicProgress | undefined,
   offsets: readonly (number | undefined)[],
