@@ -304,6 +304,19 @@ test.each<[number, Record<string, string>, string, number, number, boolean]>([
   },
 );
 
+test.each([500, 503])(
+  'HTTP %i without an S3 error is a failure of the server, not a wrong endpoint',
+  async (status) => {
+    await withServer(
+      (_, response) => response.writeHead(status).end('Internal Server Error'),
+      (store) =>
+        expect(store.get('a/b', RANGE, signal)).rejects.toThrow(
+          `the store or a gateway before it has failed (HTTP ${status}); see its log`,
+        ),
+    );
+  },
+);
+
 test('a web server is not taken for a store', async () => {
   await withServer(
     (_, response) => response.end('<html><body>It works</body></html>'),

@@ -94,6 +94,10 @@ function ofServer(error: S3Error, context: FailureContext): Explanation {
       return [cause, `${remedies[name]}; ${bucketInEndpoint}`];
     return [cause, ofChain ?? remedies[name] ?? ofAccess(error, context)];
   }
+  if (status !== undefined && status >= 500) {
+    const proxyCheck = hasProxy ? ', and check that the proxy may reach the store' : '';
+    return [`the store or a gateway before it has failed (HTTP ${status})`, `see its log${proxyCheck}`];
+  }
   const secure = endpoint?.startsWith('http:') ? endpoint.replace('http:', 'https:') : undefined;
   if (secure !== undefined && status === 400 && /https|ssl|tls/i.test($responseBodyText))
     return [`${endpoint} expects TLS`, `the scheme is probably wrong, so write ${secure}`];
