@@ -51,7 +51,10 @@ export function toHttpError(error: unknown): HttpError | undefined {
 /** Prefers the broker's error message, which is more specific than the error code and usually names the resource. */
 function wordsOf(error: MoldauError, status: number): [what: string, why: string] {
   const { what, detail, meaning } = error.parts();
-  if (detail === undefined && error.error === 'INVALID_REQUEST') return [what, ''];
+  // The meaning of these codes would contradict an error about a silent leader or the object store.
+  const isOfLeader = error.error === 'LEADER_NOT_AVAILABLE' || error.error === 'KAFKA_STORAGE_ERROR';
+  const isWholeCause = error.error === 'INVALID_REQUEST' || (isOfLeader && !error.message.includes(meaning));
+  if (detail === undefined && isWholeCause) return [what, ''];
   if (detail === undefined || status >= 500) return [`${what}: ${meaning}`, detail ?? ''];
   const isNamed = detail.split(/[\s'"]+/).includes(what.split(' ').at(-1)!);
   return [isNamed ? detail : `${what}: ${detail}`, ''];

@@ -1,7 +1,7 @@
 // Converts between the brokers' admin messages and the results and errors of the SDK.
 import { checkOptions, type ErrorCode, Errors, errorInfo, invalidCall, MoldauError, uuidFromBytes } from '@moldau/core';
 import type { messages, Sendable } from '@moldau/rpc';
-import type { TopicPartition } from '../record.ts';
+import type { PartitionResult } from '../cluster/leader-calls.ts';
 import {
   type Authenticated,
   type AuthorizationDetail,
@@ -28,11 +28,12 @@ export function errorOf(
 }
 
 export function partitionError(
-  { topic, partition, error }: TopicPartition & { readonly error: number },
+  { topic, partition, error, isLeaderSilent }: PartitionResult,
   client: Authenticated,
   message?: string,
   operation: Permission[0] = 'DESCRIBE',
 ): MoldauError | undefined {
+  if (isLeaderSilent) return silentLeaderError(`${topic}-${partition}`);
   return errorOf(
     error,
     `${topic}-${partition}`,
@@ -41,6 +42,17 @@ export function partitionError(
     ['ALTER', 'the cluster'],
     client,
   );
+}
+
+/** Returns the fields of a result that the SDK passes on. */
+export function publicFields<Result extends PartitionResult>(result: Result): Result {
+  const { isLeaderSilent: _, ...fields } = result;
+  return fields as Result;
+}
+
+export function silentLeaderError(partition: string, hint = 'run moldau doctor'): MoldauError {
+  const what = `the leader of ${partition} does not respond`;
+  return new MoldauError('LEADER_NOT_AVAILABLE', what, { hint, isLocal: true });
 }
 
 /** Converts the result for one topic. The error `alreadyDone` counts as success: an earlier attempt made the change. */

@@ -3,7 +3,7 @@ import { type messages, methods } from '@moldau/rpc';
 import type { TopicPartition } from '../record.ts';
 import { type CallOptions, type ChangeOptions, callOptions } from './admin-contract.ts';
 import type { AdminParts } from './admin-parts.ts';
-import { errorOf, isTransient, partitionError } from './admin-responses.ts';
+import { errorOf, isTransient, partitionError, publicFields } from './admin-responses.ts';
 import type { ReassignOptions } from './balancer-contract.ts';
 import type {
   ClusterDescription,
@@ -190,7 +190,11 @@ export class ClusterAdmin {
       signal: options.signal,
     });
     const unknown = { logStartOffset: -1, highWatermark: -1, logEndOffset: -1, bytes: 0, replicas: [] };
-    return replies.map((reply) => ({ ...unknown, ...reply, error: partitionError(reply, this.#parts.brokers) }));
+    return replies.map((reply) => ({
+      ...unknown,
+      ...publicFields(reply),
+      error: partitionError(reply, this.#parts.brokers),
+    }));
   }
 
   async alterReplicaLogDir({ broker, topic, partition, path }: ReplicaLogDir, options: CallOptions): Promise<void> {

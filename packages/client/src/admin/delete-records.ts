@@ -2,7 +2,7 @@ import { Errors, errorInfo, invalidCall, MoldauError, partitionName } from '@mol
 import { methods } from '@moldau/rpc';
 import type { LeaderCallOptions, LeaderCalls } from '../cluster/leader-calls.ts';
 import type { DeletedRecords, RecordsToDelete } from './admin-contract.ts';
-import { partitionError } from './admin-responses.ts';
+import { partitionError, publicFields } from './admin-responses.ts';
 
 /** A leader waits this long for its followers, so that it responds before the request times out. The call then retries. */
 const FOLLOWER_WAIT_MS = 5000;
@@ -29,7 +29,7 @@ export async function deleteRecords(
       hint === undefined
         ? partitionError(result, leaders, '', 'DELETE')
         : new MoldauError(errorInfo(result.error).name, partitionName(result), { hint });
-    return { logStartOffset: -1, ...result, error };
+    return { logStartOffset: -1, ...publicFields(result), error };
   });
 }
 

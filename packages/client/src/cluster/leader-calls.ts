@@ -11,8 +11,10 @@ export interface LeaderCallOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-interface PartitionResult extends TopicPartition {
+export interface PartitionResult extends TopicPartition {
   readonly error: number;
+  /** With LEADER_NOT_AVAILABLE: the partition has a leader, which has not responded. */
+  readonly isLeaderSilent?: true;
 }
 
 /** Sends a request about some partitions to their leader. The results are in the same order. */
@@ -95,6 +97,7 @@ export class LeaderCalls {
         address === undefined ? [] : await send(leaderQueries, address, options.timeoutMs).catch(ignoreUnavailable);
       return leaderQueries.map((query, index) => {
         const reply: Reply | undefined = replies[index];
+        if (reply === undefined && address !== undefined) return [query, resultOfSilentLeader(query)] as const;
         // The leader may not have learned of a new topic yet, so the metadata decides whether the partition exists.
         const isUnknown = reply === undefined || reply.error === Errors.UNKNOWN_TOPIC_OR_PARTITION;
         return [query, isUnknown ? resultWithoutLeader(view, query) : reply] as const;
@@ -127,6 +130,10 @@ function resultWithoutLeader(view: ClusterView, { topic, partition }: TopicParti
   if (view.topics.get(topic)?.isUnauthorized) return { topic, partition, error: Errors.TOPIC_AUTHORIZATION_FAILED };
   const known = view.topics.get(topic)?.partitions[partition] !== undefined;
   return { topic, partition, error: known ? Errors.LEADER_NOT_AVAILABLE : Errors.UNKNOWN_TOPIC_OR_PARTITION };
+}
+
+function resultOfSilentLeader({ topic, partition }: TopicPartition): PartitionResult {
+  return { topic, partition, error: Errors.LEADER_NOT_AVAILABLE, isLeaderSilent: true };
 }
 
 /** Ignores an unavailable leader, because the next round looks for a new one. */

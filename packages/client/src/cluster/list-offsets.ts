@@ -1,9 +1,9 @@
-import { MoldauError, mistakenTime, type Timestamp } from '@moldau/core';
+import { Errors, MoldauError, mistakenTime, partitionName, type Timestamp } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { OffsetResult } from '../admin/admin-contract.ts';
-import { partitionError } from '../admin/admin-responses.ts';
+import { partitionError, publicFields, silentLeaderError } from '../admin/admin-responses.ts';
 import type { StartingPoint, TopicPartition } from '../record.ts';
-import type { LeaderCallOptions, LeaderCalls } from './leader-calls.ts';
+import type { LeaderCallOptions, LeaderCalls, PartitionResult } from './leader-calls.ts';
 
 type OffsetSpec = Exclude<StartingPoint, { readonly offset: number }>;
 
@@ -39,7 +39,21 @@ export async function listOffsetsWithTopicIds(
     })),
   });
   const results = await leaders.call(methods.Admin.ListOffsets, queries, toRequest, options);
-  return results.map((result) => ({ ...NOT_FOUND, ...result, error: partitionError(result, leaders) }));
+  return results.map((result, index) => {
+    const isSearch = typeof queries[index]!.at === 'object';
+    const error = (isSearch ? searchError(result) : undefined) ?? partitionError(result, leaders);
+    return { ...NOT_FOUND, ...publicFields(result), error };
+  });
+}
+
+/** A search by time may read from the object store, so its failure need not be one of the leader. */
+function searchError(result: PartitionResult): MoldauError | undefined {
+  const hint =
+    'a search by time in a tiered topic needs the object store, so run moldau storage status and moldau doctor';
+  if (result.isLeaderSilent) return silentLeaderError(partitionName(result), hint);
+  if (result.error !== Errors.KAFKA_STORAGE_ERROR) return undefined;
+  const what = `the leader of ${partitionName(result)} cannot read its disk or the object store`;
+  return new MoldauError('KAFKA_STORAGE_ERROR', what, { hint, isLocal: true });
 }
 
 /**

@@ -441,10 +441,11 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
       );
   }
 
-  /** A broker responds with CORRUPT_MESSAGE only when no replica has a valid copy, so a retry cannot help. */
+  /** A broker responds with CORRUPT_MESSAGE only when it has no valid copy to turn to, so a retry cannot help. */
   #onCorruptRecord(reader: PartitionReader): void {
-    const what = `offset ${reader.fetchOffset} of ${reader.topic}-${reader.partition} is corrupt on its only replica`;
-    this.#fail(reader, new MoldauError('CORRUPT_MESSAGE', what, { hint: 'seek to a later offset to skip it' }));
+    const what = `offset ${reader.fetchOffset} of ${partitionName(reader)} is corrupt on its only replica or in the object store`;
+    const hint = `if the topic is tiered, moldau storage check ${reader.topic} --full names the object to restore from a backup; otherwise seek to a later offset to skip it`;
+    this.#fail(reader, new MoldauError('CORRUPT_MESSAGE', what, { hint }));
   }
 
   #onOutOfRange(reader: PartitionReader): void {

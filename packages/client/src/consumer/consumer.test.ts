@@ -269,7 +269,10 @@ describe('a consumer', () => {
     const { world, cluster, partition } = await startWithRecords(100);
     partition.corruptOffset = 0;
     const consumer = cluster.consumer({ topics: ['web'], from: 'beginning' });
-    await expect(read(world, consumer, 1)).rejects.toMatchObject({ error: 'CORRUPT_MESSAGE' });
+    await expect(read(world, consumer, 1)).rejects.toMatchObject({
+      error: 'CORRUPT_MESSAGE',
+      message: expect.stringMatching(/or in the object store.*moldau storage check web --full/),
+    });
     consumer.seek(web, { offset: 99 });
     expect(numbers(await read(world, consumer, 1))).toEqual([99]);
   });
