@@ -52,7 +52,7 @@ export {
   leaderImbalanceFinding,
   type Observations,
 } from './findings/findings.ts';
-export { mirrorFindings, mirrorRemedy } from './findings/mirror-findings.ts';
+export { mirrorFaultLines, mirrorFindings } from './findings/mirror-findings.ts';
 export { cordonWithoutEffect, noEffectFindings } from './findings/no-effect-findings.ts';
 export type * from './findings/node-report.ts';
 export { PartitionSurvey, surveyTopics } from './findings/partition-survey.ts';

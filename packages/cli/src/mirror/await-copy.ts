@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, MirrorDescription } from '@moldau/client';
 import { GROUPS_UNKNOWN_NOTE } from '@moldau/metadata';
-import { formatDuration, mirrorRemedy } from '@moldau/operations';
+import { formatDuration, mirrorFaultLines } from '@moldau/operations';
 import { CommandFailure } from '../command-failure.ts';
 import { printNotice } from '../terminal/print.ts';
 import { ProgressBar } from '../terminal/progress-bar.ts';
@@ -51,8 +51,8 @@ export async function awaitCopy(cluster: Cluster, name: string): Promise<void> {
     }
     if (sums.unfinished === 0) {
       const { topic, partition, fault, message } = stopped!;
-      const remedy = mirrorRemedy(fault, name, topic);
-      throw new CommandFailure('failed', [`${topic}-${partition} has the fault ${fault}: ${message}`, `  ${remedy}`]);
+      const what = `${topic}-${partition} has the fault ${fault}: ${message}`;
+      throw new CommandFailure('failed', mirrorFaultLines(fault, what, name, topic));
     }
     const failure = all.find(({ fault, message }) => fault === '' && message !== '')?.message;
     const text =

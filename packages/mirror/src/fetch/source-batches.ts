@@ -106,7 +106,7 @@ export function checkGap(from: Offset, upTo: Offset, mayMissDeletions: boolean):
   return fault(
     'deletions-missed',
     from,
-    `the copy has been behind for longer than delete.retention.ms, so the source may have removed the tombstones of records that are here; resume with --force to accept stale keys, or ${COPY_AGAIN}`,
+    `the copy has been behind for longer than delete.retention.ms, so the source may have removed the tombstones of records that are here; resume with --force to accept stale keys, or ${COPY_AGAIN} (if a whole copy takes that long, first raise delete.retention.ms on the source, or --max-rate)`,
   );
 }
 

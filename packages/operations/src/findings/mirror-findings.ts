@@ -4,8 +4,17 @@ import { formatDuration } from '../text/duration.ts';
 /** A mirror counts as lagging beyond this time, like in the alert. */
 const LAG_MS_MAX = 5 * 60_000;
 
+/** The broker's message for these faults ends with a remedy, which lacks the commands. */
+const FAULTS_WITH_REMEDY = ['deletions-missed', 'old-format', 'recreated'];
+
+/** Returns the cause of a fault, and its remedy as an indented line. */
+export function mirrorFaultLines(fault: string, message: string, mirror: string, topic: string): string[] {
+  const cause = FAULTS_WITH_REMEDY.includes(fault) ? message.replace(/; [^;]*$/, '') : message;
+  return [cause, `  ${mirrorRemedy(fault, mirror, topic)}`];
+}
+
 /** What an operator does about each fault. */
-export function mirrorRemedy(fault: string, mirror: string, topic: string): string {
+function mirrorRemedy(fault: string, mirror: string, topic: string): string {
   const deletion = 'delete the topic here to copy it again, which loses the records that the source no longer has';
   const copyAgain = `${deletion}, or keep it with moldau mirror failover ${mirror} ${topic}`;
   const remedies: Readonly<Record<string, string>> = {
@@ -13,7 +22,7 @@ export function mirrorRemedy(fault: string, mirror: string, topic: string): stri
     recreated: copyAgain,
     unsupported: copyAgain,
     'old-format': `set a later start with moldau mirror alter ${mirror} --start TIME, and run moldau mirror resume ${mirror} ${topic}`,
-    'deletions-missed': `${deletion}, or accept stale keys with moldau mirror resume ${mirror} ${topic} --force`,
+    'deletions-missed': `${copyAgain}, or accept stale keys with moldau mirror resume ${mirror} ${topic} --force; if a whole copy takes longer than delete.retention.ms, first raise that on the source, or the mirror's --max-rate`,
     secret: `give all brokers the same mirror.secret.file, or send the credentials again with moldau mirror alter ${mirror} --source-config FILE`,
   };
   return remedies[fault] ?? `moldau mirror resume ${mirror} ${topic} tries again`;

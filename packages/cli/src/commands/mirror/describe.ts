@@ -1,6 +1,6 @@
 import type { MirrorDescription } from '@moldau/client';
 import { GROUPS_UNKNOWN_NOTE } from '@moldau/metadata';
-import { formatByteSize, formatDuration, mirrorRemedy, mirrorRow } from '@moldau/operations';
+import { formatByteSize, formatDuration, mirrorFaultLines, mirrorRow } from '@moldau/operations';
 import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { awaitCopy } from '../../mirror/await-copy.ts';
@@ -98,7 +98,7 @@ function notesOf(mirror: MirrorDescription): string[] {
   const notes = mirrorRow(mirror).topics.flatMap(({ name, faults: [fault], message, lateRecords }) => {
     if (lateRecords > 0)
       return `${name}: the source has ${lateRecords} offsets that were not copied before the promotion`;
-    if (fault !== undefined) return [message, `  ${mirrorRemedy(fault, mirror.name, name)}`];
+    if (fault !== undefined) return mirrorFaultLines(fault, message, mirror.name, name);
     return message || [];
   });
   const throttled = mirror.topics
