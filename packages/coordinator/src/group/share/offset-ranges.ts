@@ -55,6 +55,14 @@ export class OffsetRanges<Value> {
   set(firstOffset: number, lastOffset: number, value: Value | undefined): void {
     if (lastOffset < firstOffset) return;
     const ranges = this.#ranges;
+    // A snapshot is built and replayed in offset order, with a range for each delayed record.
+    const last = ranges.at(-1);
+    if (value !== undefined && last !== undefined && last.lastOffset < firstOffset) {
+      const joinsLast = last.lastOffset === firstOffset - 1 && this.#isSame(last.value, value);
+      if (joinsLast) ranges[ranges.length - 1] = { firstOffset: last.firstOffset, lastOffset, value };
+      else ranges.push({ firstOffset, lastOffset, value });
+      return;
+    }
     // The ranges that overlap or touch the offsets are replaced by at most three.
     const start = this.#indexAt(firstOffset - 1);
     let end = start;
