@@ -124,3 +124,16 @@ test('a redrive stops at a letter that is too large after later ones were sent, 
   expect(await execute()).toMatchObject({ sent: 2, rejected: 0 });
   expect((await cluster.records(name)).map(({ value }) => value!.toString('utf8', 0, 1)).join('')).toBe('xzyz');
 });
+
+test('the plan of a redrive warns of the letters behind an open transaction', async () => {
+  await using client = await cluster.client();
+  await client.admin.createTopics([{ name: 'hidden' }, { name: 'hidden.failed' }]);
+  const letter = { topic: 'hidden.failed', value: 'a', headers: { 'x-original-topic': 'hidden' } };
+  const during = await client.producer({ transactionalId: 'hidden' }).transaction(async (tx) => {
+    await tx.send(letter);
+    await client.producer().send(letter);
+    return await client.planRedrive(letter.topic);
+  });
+  expect(during.warnings).toEqual([expect.stringContaining('from hidden.failed-0 offset 0 on are left out')]);
+  await until('the warning is gone', async () => (await client.planRedrive(letter.topic)).warnings.length === 0);
+});

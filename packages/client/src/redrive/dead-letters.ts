@@ -48,6 +48,21 @@ export async function findPending(
   return { topic, topicId, starts, from, to };
 }
 
+/** Returns a line for each partition in which an open transaction hides the later letters. */
+export async function heldBackWarnings({ admin }: LibraryClient, { topic, to }: PendingRange): Promise<string[]> {
+  const queries = to.map((_, partition) => ({ topic, partition, at: 'end' as const }));
+  // In this order, a letter that arrives between the lookups is not mistaken for a hidden one.
+  const ends = await admin.listOffsets(queries);
+  if (ends.every(({ partition, offset }) => offset <= to[partition]!)) return [];
+  const stable = await admin.listOffsets(queries, { readCommitted: true });
+  return stable
+    .filter(({ offset, error }, partition) => error === undefined && offset < ends[partition]!.offset)
+    .map(
+      (first) =>
+        `the letters from ${positionOf(first)} on are left out, because a transaction is open there; redrive again when it has ended`,
+    );
+}
+
 /** Yields the records of the range, without joining a group. */
 export async function* readPending(
   client: LibraryClient,

@@ -11,7 +11,7 @@ import { checkOwnPermissions, type NeededPermission, uncheckedWarnings } from '@
 import type { TopicDescription } from '../admin/cluster-contract.ts';
 import { checkSignal } from '../check-signal.ts';
 import type { LibraryClient } from '../library-client.ts';
-import { findPending } from './dead-letters.ts';
+import { findPending, heldBackWarnings } from './dead-letters.ts';
 import { type FoundLetters, findLetters } from './find-letters.ts';
 import { unionOf } from './offset-ranges.ts';
 import type { RedriveOptions, RedrivePlan } from './redrive-contract.ts';
@@ -37,6 +37,7 @@ export async function planRedrive(client: LibraryClient, topic: string, options:
     throw invalidCall(`another redrive of this topic is running: group '${group}' has a member`);
   const progress = await readProgress(client.admin, source);
   const pending = await findPending(client, source, partitions.length, progress);
+  const heldBack = await heldBackWarnings(client, pending);
   const found = await findLetters(client, pending, progress, options);
   const metadataLength = longestMetadata(source, found, progress);
   const { planned, offsets, ends, counts, unselected, skipped } = found;
@@ -63,7 +64,7 @@ export async function planRedrive(client: LibraryClient, topic: string, options:
     unselected,
     skipped,
     missingPermissions,
-    warnings: uncheckedWarnings(unchecked, 'the redrive stops at its first denied request'),
+    warnings: [...heldBack, ...uncheckedWarnings(unchecked, 'the redrive stops at its first denied request')],
     execute: async (own = {}) => {
       checkOptions(own, { signal: true, onSkipped: true, onStalled: true });
       checkSignal(own, 'execute()');

@@ -66,7 +66,7 @@ export interface RedrivePlan {
   readonly skipped: readonly string[];
   /** A line for each permission that the user lacks. */
   readonly missingPermissions: readonly string[];
-  /** Names the permissions that could not be checked, because the broker is of version 0.1.0. */
+  /** Names the letters that an open transaction hides, and the permissions that a broker of version 0.1.0 cannot check. */
   readonly warnings: readonly string[];
   /**
    * Sends the letters of this plan, except those that have been sent since. It never sends a newer letter.
