@@ -1,6 +1,7 @@
 import { MoldauError, retryDelayMs, runAfter } from '@moldau/core';
 import { withinShutdown } from '../deadlines.ts';
 import { isPromise } from '../maybe-promise.ts';
+import { sizeOf } from '../producer/pending-record.ts';
 import { isTooLarge } from '../producer/produce-errors.ts';
 import type { Producer } from '../producer.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
@@ -27,6 +28,8 @@ import { TransactionSize } from './transaction-size.ts';
 
 /** Slow handlers do not hold back finished results for much longer than this. */
 const COMMIT_AFTER_MS = 1000;
+/** Results wait in memory for their transaction, so this much output is committed at once. */
+const COMMIT_AFTER_BYTES = 32 * 1024 * 1024;
 
 /** It has either `handle` or `handleBatch`. */
 export interface EitherHandlerOptions extends TransactionalOptions {
@@ -220,9 +223,11 @@ export class TransactionalRun implements Run {
     const results: Result[] = [];
     let commitAt = clock.now() + COMMIT_AFTER_MS;
     let isCommitting = false;
+    let bytes = 0;
     const commitEarlier = async (delayMs: number) => {
-      if (clock.now() + delayMs < commitAt) return true;
+      if (clock.now() + delayMs < commitAt && bytes < COMMIT_AFTER_BYTES) return true;
       isCommitting = true;
+      bytes = 0;
       const isCommitted = await this.#commit(results.splice(0));
       isCommitting = false;
       commitAt = clock.now() + COMMIT_AFTER_MS;
@@ -242,7 +247,8 @@ export class TransactionalRun implements Run {
       if (outcome === 'done') results.push({ records, outputs: work.outputs! });
       else if (records.length === 1) results.push(this.#deadLetters(outcome)[0]!);
       else for (const half of halvesOf(records).reverse()) stack.push(half);
-      if (clock.now() >= commitAt && !(await commitEarlier(0))) return false;
+      for (const { record } of outcome === 'done' ? work.outputs! : []) bytes += sizeOf(record) || 0;
+      if ((clock.now() >= commitAt || bytes >= COMMIT_AFTER_BYTES) && !(await commitEarlier(0))) return false;
     }
     return (await this.#commit(results)) && stack.length === 0;
   }
