@@ -1,4 +1,5 @@
 import type { Acl, AclFilterWords, NewAcl, Quota, QuotaEntity } from '@moldau/security';
+import { adminArguments, storageArguments } from './admin/admin-arguments.ts';
 import type {
   CallOptions,
   ChangeOptions,
@@ -113,6 +114,7 @@ import type {
   TransactionDescription,
 } from './admin/transaction-contract.ts';
 import { verifyMirror } from './admin/verify-mirror.ts';
+import { checkArgumentsOf } from './argument-rules.ts';
 import type { TopicPartition } from './record.ts';
 import type { Topic } from './topic/topic.ts';
 import { type OrTopic, withNames } from './topic/topic-names.ts';
@@ -204,7 +206,7 @@ export class Admin {
    * @throws `INVALID_REQUEST` if an offset is negative or not an integer, or a partition is listed twice. Nothing is deleted.
    */
   deleteRecords(partitions: readonly OrTopic<RecordsToDelete>[], options: CallOptions = {}): Promise<DeletedRecords[]> {
-    return this.#topics.deleteRecords(partitions, options);
+    return this.#topics.deleteRecords(withNames(partitions), options);
   }
 
   /** Returns the settings of each resource, in the same order. */
@@ -353,6 +355,7 @@ export class Admin {
   /**
    * Sets committed offsets of a group, and creates the group if it does not exist.
    * @throws `UNKNOWN_MEMBER_ID` if the group has members. Stop its consumers first.
+   * @throws `INVALID_REQUEST` for a negative offset, such as the -1 of a lookup that has found no record.
    */
   alterGroupOffsets(
     group: string,
@@ -411,6 +414,7 @@ export class Admin {
 
   /**
    * Makes a queue start again at these offsets. It forgets which later records were finished, and skips earlier ones.
+   * Like `alterGroupOffsets`, it creates the group if it does not exist.
    * @throws `NON_EMPTY_GROUP` if the queue has workers. Stop them first.
    */
   resetQueue(
@@ -638,3 +642,6 @@ export class Admin {
     return listSourceAcls(this.#parts, name, options);
   }
 }
+
+checkArgumentsOf(Admin.prototype, adminArguments);
+checkArgumentsOf(StorageAdmin.prototype, storageArguments);

@@ -49,7 +49,9 @@ import {
   partitionName,
 } from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
+import { optional, satisfying } from './argument-rules.ts';
 import { warnIfCapped } from './capped-backoff.ts';
+import { checkSignal } from './check-signal.ts';
 import type { ClientParts } from './client-parts.ts';
 import { BrokerStreams } from './cluster/broker-streams.ts';
 import type { LeaderCalls } from './cluster/leader-calls.ts';
@@ -160,6 +162,8 @@ const REPORT_EVERY_RECORDS = 100;
  * The part of the close timeout that is reserved for the last commit and for leaving the group, in case handlers hang.
  */
 const LEAVE_RESERVE_MS = 1000;
+/** A negative timeout is a deadline that has passed. */
+const pollTimeout = optional(satisfying((ms) => typeof ms === 'number' && !Number.isNaN(ms), 'pass a number'));
 
 /**
  * Reads records, in order within each partition. Create one with {@link Cluster.consumer}, and read with `for await`,
@@ -345,6 +349,8 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
    */
   poll(options: PollOptions = {}): Promise<Received[]> {
     checkOptions(options, { timeoutMs: 'number', signal: true });
+    checkSignal(options, 'poll()');
+    pollTimeout(options.timeoutMs, { path: 'options.timeoutMs', method: 'poll' });
     return this.#pollInGroup(this.#parts.configuration['max.poll.records'], options);
   }
 

@@ -1,14 +1,17 @@
 import { type Instant, runAfter, type TimePorts, type Timer } from '@moldau/core';
+import { numberOf } from './argument-rules.ts';
 import type { ClientPorts } from './client-ports.ts';
 import { warnOnce } from './warn-once.ts';
 
 /** How long `close` waits by default, and how long a run waits for the brokers after its signal. */
 export const CLOSE_TIMEOUT_MS = 30_000;
 
-/** `close` never rejects, so it reads a string of digits as a number, and replaces any other string with the default. */
+/** `close` never rejects, so it reads a string of digits as a number, and replaces any other value with the default. */
 export function closeTimeoutOf(given: number | string, warn: ClientPorts['warn']): number {
-  if (typeof given !== 'string' || /^\s*\d+\s*$/.test(given)) return Number(given);
-  const what = `close() ignores timeoutMs=${JSON.stringify(given)}, which is a string`;
+  const ms = numberOf(given);
+  if (typeof ms === 'number' && !Number.isNaN(ms)) return ms;
+  const shown = typeof given === 'string' ? `${JSON.stringify(given)}, which is a string` : String(given);
+  const what = `close() ignores timeoutMs=${shown}`;
   warnOnce(warn, `${what}, and waits up to ${CLOSE_TIMEOUT_MS} ms; pass a number of milliseconds`);
   return CLOSE_TIMEOUT_MS;
 }

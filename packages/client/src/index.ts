@@ -3,7 +3,8 @@
 // perform its effects on streams to the leaders. Those use gRPC, or kafka-transport/src/ on Apache Kafka.
 //
 // Hints about missing ACLs: required-permission.ts. Logging: client-logger.ts. Diagnostics channels: diagnostics.ts.
-// Producers, consumers and queues that are never closed: open-objects.ts.
+// Producers, consumers and queues that are never closed: open-objects.ts. Checks of arguments: argument-rules.ts, and
+// for each admin method admin/admin-arguments.ts.
 //
 // io/              `connect` and the choice of protocol: connect.ts. Why the first connection fails:
 //                  setup-diagnosis.ts.

@@ -121,6 +121,8 @@ describe('a string in place of a number', () => {
   test.each([
     ['5000', []],
     ['5s', [expect.stringContaining('timeoutMs="5s", which is a string')]],
+    [Number.NaN, [expect.stringContaining('ignores timeoutMs=NaN')]],
+    [null, [expect.stringContaining('ignores timeoutMs=null')]],
   ])('does not make close() drop records: %s', async (timeoutMs, expected) => {
     const { world, log, warnings, client } = start();
     await world.sleep(0.5); // A real clock has fractions, to which a string would be appended.

@@ -15,7 +15,7 @@ test('deleteRecords reports each partition in order, and a malformed call delete
 
   for (const offset of [-1, 1.5, Number.NaN, '1', 1n, undefined])
     await expect(admin.deleteRecords([below(0, 3), below(1, offset as number)])).rejects.toThrow(
-      'the offset of orders-1',
+      'partitions[1].offset of deleteRecords()',
     );
   await expect(admin.deleteRecords([below(0, 3), below(0, 1)])).rejects.toThrow('orders-0 is listed twice');
   await expect(admin.deleteRecords(below(0, 3) as never)).rejects.toThrow('is not a list');

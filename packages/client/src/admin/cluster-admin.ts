@@ -129,6 +129,8 @@ export class ClusterAdmin {
 
   async electLeaders(options: ElectLeadersOptions): Promise<ElectionResult[]> {
     checkOptions(options, { ...callOptions, partitions: true, unclean: true });
+    // In the request, an empty list stands for all partitions.
+    if (options.partitions?.length === 0) return [];
     const { partitions = [], unclean = false } = options;
     const request = withRequestId(this.#parts, { unclean, partitions, timeoutMs: this.#timeout(options) });
     const isRetriable = ({ error }: messages.client.ElectLeadersResponse) => isTransient(error);

@@ -18,7 +18,7 @@ export async function deleteRecords(
   all: readonly RecordsToDelete[],
   options: LeaderCallOptions,
 ): Promise<DeletedRecords[]> {
-  checkDeletions(all);
+  checkAreDistinct(all);
   const toRequest = (partitions: typeof all, leftMs: number) => {
     return { partitions, timeoutMs: Math.min(FOLLOWER_WAIT_MS, Math.ceil(leftMs / 2)) };
   };
@@ -33,18 +33,10 @@ export async function deleteRecords(
   });
 }
 
-/** The offset -1 is rejected too: a lookup returns it when it fails, and the broker would delete every record. */
-function checkDeletions(partitions: readonly RecordsToDelete[]): void {
+function checkAreDistinct(partitions: readonly RecordsToDelete[]): void {
   const names = new Set<string>();
-  for (const { topic, partition, offset } of partitions) {
+  for (const { topic, partition } of partitions) {
     const name = partitionName({ topic, partition });
-    for (const [field, value] of Object.entries({ partition, offset })) {
-      if (Number.isSafeInteger(value) && value >= 0) continue;
-      const given = typeof value === 'number' ? value : `of type ${typeof value}`;
-      throw invalidCall(`the ${field} of ${name} in deleteRecords() is ${given}`, {
-        hint: 'pass a whole number of at least 0',
-      });
-    }
     if (names.has(name))
       throw invalidCall(`${name} is listed twice in deleteRecords()`, { hint: 'list each partition once' });
     names.add(name);

@@ -1,4 +1,4 @@
-import { checkIsList, checkOptions, type ErrorCode, Errors, invalidCall, MoldauError } from '@moldau/core';
+import { checkOptions, type ErrorCode, Errors, MoldauError } from '@moldau/core';
 import { type Method, type messages, methods, type Sendable } from '@moldau/rpc';
 import { callBroker } from '../cluster/call-broker.ts';
 import type { TopicPartition } from '../record.ts';
@@ -54,7 +54,6 @@ export class GroupAdmin {
   }
 
   async describeGroups(groups: readonly string[], options: CallOptions): Promise<GroupDescription[]> {
-    checkIsList(groups, "describeGroups(['billing'])");
     checkOptions(options, callOptions);
     const replies = await this.#coordinators.send(
       methods.Groups.Describe,
@@ -93,9 +92,13 @@ export class GroupAdmin {
     offsets: readonly NewGroupOffset[],
     options: AlterGroupOffsetsOptions,
   ): Promise<GroupOffsetResult[]> {
-    checkIsList(offsets, "alterGroupOffsets('billing', [{ topic, partition, offset }])");
     checkOptions(options, { ...callOptions, retentionMs: true });
-    const requested = offsets.map(newOffset);
+    const requested = offsets.map(({ topic, partition, offset, metadata = '' }) => ({
+      topic,
+      partition,
+      offset,
+      metadata,
+    }));
     const { retentionMs = 0 } = options;
     return this.#changeOffsets(
       methods.Groups.CommitOffsets,
@@ -110,14 +113,12 @@ export class GroupAdmin {
     partitions: readonly TopicPartition[],
     options: CallOptions,
   ): Promise<GroupOffsetResult[]> {
-    checkIsList(partitions, "deleteGroupOffsets('billing', [{ topic, partition }])");
     checkOptions(options, callOptions);
     const requested = partitions.map(({ topic, partition }) => ({ topic, partition }));
     return this.#changeOffsets(methods.Groups.DeleteOffsets, group, { group, partitions: requested }, options);
   }
 
   async deleteGroups(groups: readonly string[], options: DeleteGroupOptions): Promise<GroupResult[]> {
-    checkIsList(groups, "deleteGroups(['billing'])");
     checkOptions(options, { ...callOptions, discardDeadLetters: true });
     const replies = await this.#coordinators.send(
       methods.Groups.Delete,
@@ -192,20 +193,6 @@ export class GroupAdmin {
   #limits({ timeoutMs = this.#parts.timeoutMs, signal }: CallOptions): CoordinatorCallOptions {
     return { timeoutMs, signal };
   }
-}
-
-/**
- * Fills in the default metadata. Throws if the offset is not an integer, which the request could not encode correctly.
- */
-function newOffset({
-  topic,
-  partition,
-  offset,
-  metadata = '',
-}: NewGroupOffset): NewGroupOffset & { readonly metadata: string } {
-  if (/^-?\d+$/.test(String(offset))) return { topic, partition, offset, metadata };
-  const hint = 'pass the offset of the next record to read';
-  throw invalidCall(`offset ${offset} of ${topic}-${partition} is not valid`, { hint });
 }
 
 /** An OffsetCommit response has only partition errors. Returns the error that concerns the whole group, or NONE. */

@@ -172,7 +172,6 @@ export async function describeMirrors(
 ): Promise<MirrorDescription[]> {
   checkOptions(options, { ...callOptions, names: true, groups: true });
   const { names = [], groups = false } = options;
-  checkIsList(names, "names: ['old']");
   const { clock, random } = parts.ports;
   const request = { names, withGroups: Boolean(groups), groupSyncId: groups === 'fresh' ? random.uuid() : '' };
   const { timeoutMs = parts.timeoutMs } = options;
@@ -218,7 +217,6 @@ export async function selectTopics(
 /** The protocol takes no names for all topics, which a caller's empty list must not mean. */
 export function topicsToSend(topics: readonly string[] | undefined): readonly string[] {
   if (topics === undefined) return [];
-  checkIsList(topics, "topics: ['orders']");
   if (topics.length === 0) throw invalidCall('topics is empty', { hint: 'name topics, or omit it for all of them' });
   return [...new Set(topics)];
 }

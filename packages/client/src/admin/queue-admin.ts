@@ -1,8 +1,7 @@
-import { checkIsList, checkOptions, Errors, errorInfo, invalidCall, MoldauError, partitionName } from '@moldau/core';
+import { checkOptions, Errors, errorInfo, invalidCall, MoldauError, partitionName } from '@moldau/core';
 import { type Method, type messages, methods, type Sendable } from '@moldau/rpc';
 import { checkGroupAndTopics } from '../queue/queue-options.ts';
 import type { TopicPartition } from '../record.ts';
-import { shownOffset } from '../record.ts';
 import { type Permission, permissionHint } from '../required-permission.ts';
 import { type CallOptions, callOptions, type OffsetResult } from './admin-contract.ts';
 import type { AdminParts } from './admin-parts.ts';
@@ -159,14 +158,8 @@ export class QueueAdmin {
   }
 
   async resetQueue(group: string, offsets: readonly QueueOffset[], options: CallOptions): Promise<GroupOffsetResult[]> {
-    checkIsList(offsets, "resetQueue('mail', [{ topic, partition, offset }])");
     checkOptions(options, callOptions);
-    const requested = Array.from(offsets, ({ topic, partition, offset }) => {
-      if (Number.isSafeInteger(offset) && offset >= 0) return { topic, partition, offset };
-      throw invalidCall(`offset ${shownOffset(offset)} of ${topic}-${partition} is not valid`, {
-        hint: 'pass the first offset to deliver',
-      });
-    });
+    const requested = offsets.map(({ topic, partition, offset }) => ({ topic, partition, offset }));
     return this.#setOffsets({ group, offsets: requested, keepsStarts: false }, options);
   }
 
@@ -202,7 +195,6 @@ export class QueueAdmin {
   }
 
   async deleteQueueOffsets(group: string, topics: readonly string[], options: DeleteGroupOptions): Promise<void> {
-    checkIsList(topics, "deleteQueueOffsets('mail', ['orders'])");
     checkOptions(options, { ...callOptions, discardDeadLetters: true });
     const request = { group, topics, discardsDeadLetters: options.discardDeadLetters === true };
     const { results } = await this.#send(methods.Queues.DeleteOffsets, request, 'DELETE', options);

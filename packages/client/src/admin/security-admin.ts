@@ -1,13 +1,4 @@
-import {
-  checkIsList,
-  checkOptions,
-  Errors,
-  invalidCall,
-  joinAddress,
-  MoldauError,
-  type Offload,
-  Secret,
-} from '@moldau/core';
+import { checkOptions, Errors, invalidCall, joinAddress, MoldauError, type Offload, Secret } from '@moldau/core';
 import { type Method, type messages, methods, type Sendable } from '@moldau/rpc';
 import {
   type Acl,
@@ -89,10 +80,6 @@ export class SecurityAdmin {
   }
 
   async addAcls(acls: readonly NewAcl[], options: CallOptions): Promise<void> {
-    checkIsList(
-      acls,
-      "addAcls([{ principal: 'User:alice', operation: 'read', resourceType: 'topic', resourceName: 'web' }])",
-    );
     checkOptions(options, callOptions);
     const entries = acls.map((acl) => {
       checkOptions(acl, aclFields);
@@ -106,7 +93,6 @@ export class SecurityAdmin {
   }
 
   async removeAcls(filters: readonly AclFilterWords[], options: CallOptions): Promise<Acl[]> {
-    checkIsList(filters, "removeAcls([{ principal: 'User:alice' }])");
     checkOptions(options, callOptions);
     const request = withRequestId(this.#parts, { filters: filters.map(filterToSend) });
     const { response } = await this.#send(methods.Admin.DeleteAcls, request, options, ({ results }) => results);
@@ -199,7 +185,6 @@ export class SecurityAdmin {
     checkOptions(options, callOptions);
     checkOptions(change, { add: true, remove: true });
     for (const [verb, roles = []] of Object.entries<RoleChange['add']>({ ...change })) {
-      checkIsList(roles, "alterRoles('alice', { add: ['ops'] })");
       if (roles.length === 0) continue;
       const members = roles.map((role) => `${role.replace(/^Role:/, '')}:${user}`);
       const request = withRequestId(this.#parts, { add: [], remove: [], [verb]: members });
@@ -225,7 +210,6 @@ export class SecurityAdmin {
     checkOptions(entity, { user: true, clientId: true, ip: true });
     checkOptions(change, { set: true, remove: true });
     const { set = {}, remove = [] } = change;
-    checkIsList(remove, "alterQuotas({ user: 'alice' }, { remove: ['producer_byte_rate'] })");
     throwIfInvalid(remove.map(quotaKeyFault).find(Boolean));
     const request = withRequestId(this.#parts, {
       entity: entityParts(entity).map(({ entityType: type, entityName: name }) => {

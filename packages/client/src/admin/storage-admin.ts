@@ -1,4 +1,4 @@
-import { checkIsList, checkOptions, Errors, errorInfo, MoldauError } from '@moldau/core';
+import { checkOptions, Errors, errorInfo, MoldauError } from '@moldau/core';
 import { type Method, methods, type Sendable } from '@moldau/rpc';
 import { type OrTopic, withNames } from '../topic/topic-names.ts';
 import { type CallOptions, callOptions } from './admin-contract.ts';
@@ -51,7 +51,6 @@ export class StorageAdmin {
   async check(options: OrTopic<CheckStorageOptions> = {}): Promise<CheckedPartition[]> {
     checkOptions(options, { ...callOptions, topics: true, full: true, onProgress: true });
     const { topics: names, full = false, onProgress, ...call } = withNames<CheckStorageOptions>(options);
-    if (names !== undefined) checkIsList(names, "topics: ['web']");
     const { topics: tiered } = await this.status(call);
     const topics = names?.map((name) => tiered.find((topic) => topic.name === name) ?? notTiered(name)) ?? tiered;
     const allBytes = topics.reduce((sum, { bytes }) => sum + bytes, 0);

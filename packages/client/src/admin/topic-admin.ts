@@ -1,8 +1,6 @@
-import { checkIsList, checkOptions, Errors } from '@moldau/core';
+import { checkOptions, Errors } from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
 import { listOffsets } from '../cluster/list-offsets.ts';
-import { namedPartitions } from '../consumer/subscription-options.ts';
-import type { OrTopic } from '../topic/topic-names.ts';
 import {
   type CallOptions,
   type ChangeOptions,
@@ -31,7 +29,6 @@ export class TopicAdmin {
   }
 
   async createTopics(topics: readonly NewTopic[], options: ChangeOptions): Promise<TopicResult[]> {
-    checkIsList(topics, "createTopics([{ name: 'orders' }])");
     checkOptions(options, { ...callOptions, validateOnly: true });
     const { validateOnly = false, signal } = options;
     const timeoutMs = this.#timeout(options);
@@ -46,7 +43,6 @@ export class TopicAdmin {
   }
 
   async deleteTopics(names: readonly string[], options: CallOptions): Promise<TopicResult[]> {
-    checkIsList(names, "deleteTopics(['orders'])");
     checkOptions(options, callOptions);
     const { signal } = options;
     // Kafka and older brokers do not recognize a retry, and report a topic that the first attempt deleted as unknown.
@@ -107,13 +103,12 @@ export class TopicAdmin {
     return listOffsets(this.#parts.leaders, partitions, readCommitted, { timeoutMs: this.#timeout(options), signal });
   }
 
-  async deleteRecords(
-    partitions: readonly OrTopic<RecordsToDelete>[],
-    options: CallOptions,
-  ): Promise<DeletedRecords[]> {
-    const named = namedPartitions<RecordsToDelete>(partitions, 'deleteRecords', ', offset');
+  async deleteRecords(partitions: readonly RecordsToDelete[], options: CallOptions): Promise<DeletedRecords[]> {
     checkOptions(options, callOptions);
-    return deleteRecords(this.#parts.leaders, named, { timeoutMs: this.#timeout(options), signal: options.signal });
+    return deleteRecords(this.#parts.leaders, partitions, {
+      timeoutMs: this.#timeout(options),
+      signal: options.signal,
+    });
   }
 
   #timeout({ timeoutMs = this.#parts.timeoutMs }: CallOptions): number {

@@ -1,4 +1,4 @@
-import { checkIsList, checkOptions, MoldauError, NO_PRODUCER } from '@moldau/core';
+import { checkOptions, MoldauError, NO_PRODUCER } from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
 import { callBroker } from '../cluster/call-broker.ts';
 import type { TopicPartition } from '../record.ts';
@@ -54,7 +54,6 @@ export class TransactionAdmin {
     transactionalIds: readonly string[],
     options: CallOptions,
   ): Promise<TransactionDescription[]> {
-    checkIsList(transactionalIds, "describeTransactions(['billing-1'])");
     checkOptions(options, callOptions);
     const replies = await this.#coordinators.send(
       methods.Transactions.Describe,
@@ -91,7 +90,6 @@ export class TransactionAdmin {
   }
 
   async openTransactions(partitions: readonly TopicPartition[], options: CallOptions): Promise<OpenTransaction[]> {
-    checkIsList(partitions, "openTransactions([{ topic: 'orders', partition: 0 }])");
     checkOptions(options, callOptions);
     const toRequest = (batch: readonly TopicPartition[]) => ({ partitions: batch });
     const replies = await this.#parts.leaders.call(

@@ -1,8 +1,11 @@
 import { checkIsList, invalidConfig } from '@moldau/core';
+import { objectOf, partitionNumber } from '../argument-rules.ts';
 import type { StartingPoint, TopicPartition } from '../record.ts';
 import { isTopic, type Topic } from '../topic/topic.ts';
 import { type OrTopic, withNames } from '../topic/topic-names.ts';
 import type { PartitionSelection } from './pauses.ts';
+
+const withPartition = objectOf({ partition: partitionNumber });
 
 /** The partitions that a consumer reads, and the position at which it starts. */
 export interface SubscriptionOptions {
@@ -67,6 +70,8 @@ export function checkSubscription(options: SubscriptionOptions, group: string): 
       "write a list: [{ topic: 'orders', partition: 0 }]",
     );
   checkTopicNames(assignments, '`assignments`');
+  for (const [index, each] of assignments.entries())
+    withPartition(each, { path: `assignments[${index}]`, method: 'consumer' });
   for (const start of [from, ...assignments.map((assignment) => assignment.from)])
     if (start !== undefined) checkStart(start);
   if (options.assignor !== undefined && (group === '' || assignments.length > 0))
@@ -116,7 +121,7 @@ export function namedPartitions<Partition extends TopicPartition>(
   checkIsList(given, `${method}([{ topic, partition${otherFields} }])`);
   const named = Array.from(given, (partition) => withNames<Partition>(partition));
   checkTopicNames(named, `${method}()`);
-  return named;
+  return named.map((each, index) => withPartition(each, { path: `partitions[${index}]`, method }) as Partition);
 }
 
 /** Like `namedPartitions` for `pause` and `resume`, which also take whole topics and lists of partitions. */
@@ -139,7 +144,7 @@ export function selectedPartitions(
 }
 
 function checkTopicNames(partitions: readonly { readonly topic: string }[], where: string): void {
-  if (partitions.some(({ topic }) => typeof topic !== 'string'))
+  if (partitions.some((each) => typeof each?.topic !== 'string'))
     throw invalidConfig(`a topic in ${where} that is not a name`, "write { topic: 'orders', partition: 0 }");
 }
 
@@ -147,7 +152,12 @@ function checkTopicNames(partitions: readonly { readonly topic: string }[], wher
 export function checkStart(start: StartingPoint): void {
   if (start === 'beginning' || start === 'end') return;
   const { offset, timestamp, lastEpoch = -1 } = Object(start) as Readonly<Record<string, unknown>>;
-  if (Number.isFinite(offset ?? timestamp) && Number.isInteger(lastEpoch)) return;
+  // A lookup that has found no record returns -1 for both. A fraction is rounded down.
+  const isValid =
+    'offset' in Object(start)
+      ? Number.isFinite(offset) && (offset as number) >= 0
+      : Number.isFinite(timestamp) && timestamp !== -1;
+  if (isValid && Number.isInteger(lastEpoch)) return;
   throw invalidConfig(
     `the position ${JSON.stringify(start)} in seek() or the \`from\` option`,
     "write 'beginning', 'end', { offset: 5 } or { timestamp: Date.now() }",

@@ -8,7 +8,7 @@ import type { ConsumerRecord, StartingPoint, TopicPartition } from '../../record
 import type { ConsumerReporter } from '../consumer-reporter.ts';
 import { notHeld, pollTimedOut, unknownOutcome } from './assignment-errors.ts';
 import { AutomaticCommits } from './automatic-commits.ts';
-import type { NamedOffset } from './commit-details.ts';
+import { checkOffset, type NamedOffset } from './commit-details.ts';
 import { committedOffsets } from './committed-offsets.ts';
 import { GroupMember, type GroupPartition, NO_TOPIC_ID } from './group-member.ts';
 import { type Fetcher, HeldPartitions } from './held-partitions.ts';
@@ -251,6 +251,7 @@ export class GroupSession {
   }
 
   commitLater(record: ConsumerRecord): void {
+    checkOffset(record, record.offset);
     if (!this.held.mark(record)) return;
     this.automatic.resume();
     this.renewal.usePlainCommits();
