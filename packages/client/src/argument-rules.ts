@@ -1,5 +1,5 @@
 // Rules for the arguments of untyped callers. Protobuf sends `undefined`, `null` and `NaN` as 0 or as an empty string, so
-// a broker cannot tell them from partition 0, from "all" or from "the default".
+// a broker cannot distinguish them from partition 0, from "all" or from "the default".
 import { checkAreOptions, checkIsList, INT32_MAX, invalidCall, type MoldauError } from '@moldau/core';
 import { isSignal } from './check-signal.ts';
 import { shownOffset } from './record.ts';
@@ -17,7 +17,7 @@ export type Rule = (given: unknown, name: ArgumentName) => unknown;
 type Rules = Readonly<Record<string, Rule>>;
 
 /** For each method of a class, the rules of its parameters, in their order. */
-export type MethodRules<Class> = {
+type MethodRules<Class> = {
   readonly [Method in keyof Class as Class[Method] extends (...args: never) => unknown ? Method : never]: Rules;
 };
 

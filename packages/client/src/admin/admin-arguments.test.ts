@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Admin } from '../admin.ts';
-import { checkArgumentsOf, type MethodRules } from '../argument-rules.ts';
+import { checkArgumentsOf } from '../argument-rules.ts';
 import { startHarness } from '../testing/client-harness.ts';
 import { adminArguments, storageArguments } from './admin-arguments.ts';
 import { StorageAdmin } from './storage-admin.ts';
@@ -51,9 +51,16 @@ describe('the admin client rejects', () => {
   test.each([undefined, null, NAN, -1, 0.5, '', true, 2 ** 32])('the partition %s', async (partition) => {
     const list = [{ topic: 'web', partition, offset: 0, at: 'end', replicas: [1] }];
     const calls = {
-      ...{ alterGroupOffsets: ['g', list], deleteGroupOffsets: ['g', list], resetQueue: ['g', list] },
-      ...{ listOffsets: [list], deleteRecords: [list], describeReplicas: [list], openTransactions: [list] },
-      ...{ alterPartitionReassignments: [list], electLeaders: [{ partitions: list }], alterReplicaLogDir: list },
+      alterGroupOffsets: ['g', list],
+      deleteGroupOffsets: ['g', list],
+      resetQueue: ['g', list],
+      listOffsets: [list],
+      deleteRecords: [list],
+      describeReplicas: [list],
+      openTransactions: [list],
+      alterPartitionReassignments: [list],
+      electLeaders: [{ partitions: list }],
+      alterReplicaLogDir: list,
     };
     for (const [method, args] of Object.entries(calls))
       await expect(call(cluster.admin, method, args)).rejects.toThrow(`.partition of ${method}()`);
@@ -67,7 +74,7 @@ test('an election for no partitions elects no leader', async () => {
 test('digits, bigints, dates and iterables reach a method in its declared types', async () => {
   const echo = async (...args: unknown[]) => args.slice(0, -1);
   const methods = Object.fromEntries(Object.keys(adminArguments).map((method) => [method, echo]));
-  checkArgumentsOf(methods, adminArguments as MethodRules<typeof methods>);
+  checkArgumentsOf(methods, adminArguments);
   const offsets = new Set([{ topic: 'web', partition: '1', offset: 5n, error: undefined }]).values();
   expect(await methods.alterGroupOffsets!('g', offsets)).toEqual(['g', [{ topic: 'web', partition: 1, offset: 5 }]]);
   expect(await methods.listOffsets!([{ ...web, at: { timestamp: new Date(7) } }])).toEqual([

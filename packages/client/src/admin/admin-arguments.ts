@@ -1,7 +1,6 @@
 // The arguments of every admin method. The compiler reports a method that is missing here. Unknown options, and limits
 // that depend on the cluster, are left to the methods and the brokers.
 import { INT32_MAX } from '@moldau/core';
-import type { Admin } from '../admin.ts';
 import {
   callback,
   flag,
@@ -9,7 +8,6 @@ import {
   invalidArgument,
   listOf,
   lookupTime,
-  type MethodRules,
   nullable,
   objectOf,
   optional,
@@ -24,7 +22,6 @@ import {
   wholeNumber,
 } from '../argument-rules.ts';
 import { isSignal } from '../check-signal.ts';
-import type { StorageAdmin } from './storage-admin.ts';
 
 const timeoutMs = optional(satisfying((ms) => typeof ms === 'number' && ms >= 0, 'pass a number of at least 0'));
 const signal = nullable(satisfying(isSignal, 'pass an AbortSignal'));
@@ -76,8 +73,13 @@ const openTransaction = objectOf({
 
 const word = nullable(text);
 const acl = optionsOf({
-  ...{ principal: word, host: word, operation: word, permission: word },
-  ...{ resourceType: word, resourceName: nullable(topicName), pattern: word },
+  principal: word,
+  host: word,
+  operation: word,
+  permission: word,
+  resourceType: word,
+  resourceName: nullable(topicName),
+  pattern: word,
 });
 /** `{ principal: undefined }` comes from an unset variable, and would match every ACL. */
 const aclsToRemove: Rule = (given, name) => {
@@ -105,7 +107,7 @@ const mirrorTopicsWith = (rules: Readonly<Record<string, Rule>>) => ({
 });
 const mirrorGroups: Rule = (given, name) => (given === 'fresh' ? given : flag(given, name));
 
-export const adminArguments: MethodRules<Admin> = {
+export const adminArguments = {
   createTopic: { topic: newTopic, options: changeOptions },
   createTopics: { topics: listOf(newTopic, "[{ name: 'orders' }]"), options: changeOptions },
   deleteTopics: { names: topicNames, options },
@@ -215,15 +217,18 @@ export const adminArguments: MethodRules<Admin> = {
   listSourceAcls: { name: text, options },
 };
 
-export const storageArguments: MethodRules<StorageAdmin> = {
+export const storageArguments = {
   status: { options },
   list: { options },
   check: { options: optionsWith({ topics: optional(topicNames), full: flag, onProgress: callback }) },
   restore: {
     remoteId: text,
     options: optionsWith({
-      ...{ name: nullable(topicName), replicationFactor: nullable(count) },
-      ...{ validateOnly: flag, takeOver: flag, skipDamaged: flag },
+      name: nullable(topicName),
+      replicationFactor: nullable(count),
+      validateOnly: flag,
+      takeOver: flag,
+      skipDamaged: flag,
     }),
   },
   purge: { remoteId: text, options: optionsWith({ onProgress: callback, onWarning: callback }) },
