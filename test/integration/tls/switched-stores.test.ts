@@ -9,8 +9,9 @@ import { text } from 'node:stream/consumers';
 import { connect as connectTls } from 'node:tls';
 import { connect } from '@moldau/client';
 import { silentLogger } from '@moldau/core';
-import { PeerAccess } from '@moldau/server/io';
+import { PeerAccess, readAppliedStores } from '@moldau/server/io';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { ListenerKeys } from '../../../packages/server/src/io/authentication/listener-keys.ts';
 import type { NodeCluster, Settings } from '../../kit/clusters/node-cluster.ts';
 import { authorityOf, securedNodes, tlsSettings } from '../../kit/clusters/secured-nodes.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
@@ -99,4 +100,19 @@ test('a node restarts with the keystore that it was switched to, and doctor repo
   const { stdout } = await moldau(['doctor', '--production', '--bootstrap', nodes.address(1), '--config', file]);
   expect(stdout).toContain('production: listener CLIENTS of node 2 still uses its previous certificates');
   expect(stdout).toContain('production: broker 2: a certificate expires on');
+});
+
+test('a node never returns to the truststore that it was switched from', () => {
+  const [keystore, truststore] = [join(nodes.directory, 'keys.pem'), join(nodes.directory, 'trust.pem')];
+  copyFileSync(String(settings[1]!['ssl.keystore.location']), keystore);
+  copyFileSync(authorityOf(nodes).file, truststore);
+  const stores: Record<string, string> = { [KEYSTORE]: keystore, [TRUSTSTORE]: truststore };
+  const load = () => new ListenerKeys(nodes.configuration(1, settings[1]), 'CLIENTS', (name) => stores[name]);
+  expect(load().applied).toEqual(stores);
+  rmSync(keystore);
+  expect(load().applied).toEqual({ [TRUSTSTORE]: truststore });
+  rmSync(truststore);
+  expect(load).toThrow(/was switched to other stores.*trust\.pem/);
+  writeFileSync(join(nodes.directory, 'tls-stores.json'), '{"settings":');
+  expect(() => readAppliedStores(nodes.directory)).toThrow('the truststore in use is unknown');
 });

@@ -1,4 +1,5 @@
 export type { InProcessRegistry } from '@moldau/rpc';
+export { readAppliedStores } from './authentication/applied-stores.ts';
 export { markRestored } from './disk/mark-restored.ts';
 export { readJournal } from './disk/read-journal.ts';
 export { formatStandalone } from './format-directory.ts';

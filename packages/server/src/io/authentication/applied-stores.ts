@@ -3,7 +3,7 @@
 // in a file of their own, because a command with `--as-node` needs them while the node has locked its state store.
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Logger } from '@moldau/core';
+import { InvalidSecuritySetting, type Logger } from '@moldau/core';
 import { ResourceType } from '@moldau/metadata';
 import type { MoldauNode } from '../../node.ts';
 import { type DynamicSetting, dynamicSettings } from '../../settings-check.ts';
@@ -15,15 +15,20 @@ interface AppliedStores {
   readonly offset: number;
 }
 
-const FILE = 'tls-stores.json';
+export const APPLIED_STORES_FILE = 'tls-stores.json';
 
-/** A missing or corrupt file counts as empty. The node writes it again when it has the metadata. */
+/** Throws if the file is unreadable, because the configured truststore may contain an authority that was dropped (W12). */
 export function readAppliedStores(directory: string): AppliedStores {
   try {
-    const { settings = {}, offset = 0 } = JSON.parse(readFileSync(join(directory, FILE), 'utf8'));
+    const { settings = {}, offset = 0 } = JSON.parse(readFileSync(join(directory, APPLIED_STORES_FILE), 'utf8'));
     return { settings: { ...settings }, offset };
-  } catch {
-    return { settings: {}, offset: 0 };
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    if (code === 'ENOENT' || code === 'ENOTDIR') return { settings: {}, offset: 0 };
+    throw new InvalidSecuritySetting(
+      `${join(directory, APPLIED_STORES_FILE)} cannot be read, so the truststore in use is unknown: ${message}`,
+      'restore the file, or remove it to start with the configured stores',
+    );
   }
 }
 
@@ -46,10 +51,12 @@ export function followStores(
     if (!isCurrent || JSON.stringify(settings) === JSON.stringify(stored.settings)) return;
     const next = { settings, offset: loader.image.endOffset };
     try {
-      writeAppliedStores(join(directory, FILE), next);
+      writeAppliedStores(join(directory, APPLIED_STORES_FILE), next);
       stored = next;
     } catch (error) {
-      logger.warn(`cannot write ${FILE}, so a restart would use the previous keystore: ${(error as Error).message}`);
+      logger.warn(
+        `cannot write ${APPLIED_STORES_FILE}, so a restart would use the previous keystore and truststore: ${(error as Error).message}`,
+      );
     }
   });
   loader.listen((_image, { configs }) => {

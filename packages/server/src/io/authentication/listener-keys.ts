@@ -4,9 +4,15 @@ import { dirname, resolve } from 'node:path';
 import { type Configuration, listenerKey, listenerRow, listenerSetting, listenerSettingName } from '@moldau/core';
 import { distinguishedName, type TlsContext, TlsFault, type TlsSource, tlsContext } from '@moldau/security/tls';
 import type { DynamicSetting } from '../../settings-check.ts';
+import { APPLIED_STORES_FILE } from './applied-stores.ts';
 
 const locations = ['ssl.keystore.location', 'ssl.keystore.key.location', 'ssl.truststore.location'] as const;
 const types = ['ssl.keystore.type', 'ssl.truststore.type'] as const;
+
+/** Combines the truststore settings of `dynamic` with the keystore settings of `others`. */
+export function withTruststoreOf(dynamic: DynamicSetting, others: Readonly<Record<string, string>>): DynamicSetting {
+  return (name) => (name.includes('.ssl.truststore.') ? dynamic(name) : others[name]);
+}
 
 /** The keystore and truststore of one listener. They can be reloaded while the node runs. */
 export class ListenerKeys {
@@ -19,13 +25,13 @@ export class ListenerKeys {
   #fingerprint: string | undefined;
 
   /**
-   * Loads the stores that `dynamic` names, or the configured ones if those cannot be used. Throws a TlsFault if neither
-   * can.
+   * Loads the stores that `dynamic` names. The configured keystore replaces one that cannot be used. The configured
+   * truststore never does, because it may contain an authority that was dropped (W12). Throws a TlsFault.
    */
   constructor(configuration: Configuration, listener: string, dynamic: DynamicSetting) {
     this.#configuration = configuration;
     this.#listener = listener;
-    this.context = this.#resume(dynamic) ?? tlsContext(this.#source(() => undefined));
+    this.context = this.#resume(dynamic) ?? this.#withConfiguredKeystore(dynamic);
     if (this.context.keystore === undefined)
       throw new TlsFault(
         `listener ${listener} uses TLS but has no certificate`,
@@ -88,6 +94,20 @@ export class ListenerKeys {
     } catch (error) {
       if (error instanceof TlsFault) return undefined;
       throw error;
+    }
+  }
+
+  #withConfiguredKeystore(dynamic: DynamicSetting): TlsContext {
+    const trust = withTruststoreOf(dynamic, {});
+    this.applied = this.#settingsIn(trust);
+    try {
+      return this.#load(trust);
+    } catch (error) {
+      if (!(error instanceof TlsFault) || Object.keys(this.applied).length === 0) throw error;
+      throw new TlsFault(
+        `listener ${this.#listener} was switched to other stores, and cannot load them: ${error.what}`,
+        `restore the file, or remove ${APPLIED_STORES_FILE} from the data directory to start with the configured stores`,
+      );
     }
   }
 

@@ -15,6 +15,7 @@ import type { Listeners, PeerSecurity } from '../../listeners.ts';
 import { oldNodeWarning } from '../../port-security.ts';
 import type { DynamicSetting, NodeKeys } from '../../settings-check.ts';
 import type { Port } from '../net/port.ts';
+import { withTruststoreOf } from './listener-keys.ts';
 import { PeerAuthenticator, processLocalSasl } from './peer-authenticator.ts';
 import { peerSaslFromJaas } from './peer-sasl-configuration.ts';
 import { ConnectionRejected, isTlsHello, peek, sendRejection } from './reject-connection.ts';
@@ -140,9 +141,10 @@ export class SecuredPorts implements NodeKeys {
         logger.error(
           `listener ${listener}: reloading the TLS certificates failed, so the previous ones remain in use: ${fault}`,
         );
-      // An unusable setting must not keep the files that are in use from being renewed.
+      // An unusable setting must not hold back a new truststore, or keep the files that are in use from being renewed.
       const { applied } = tls.keys;
-      this.#reloadListener(listener, tls, (name) => applied[name]);
+      if (this.#reloadListener(listener, tls, withTruststoreOf(this.#dynamic, applied)) !== undefined)
+        this.#reloadListener(listener, tls, (name) => applied[name]);
     }
     this.#onReloaded?.(Object.fromEntries(this.#tls.values().flatMap(({ keys }) => Object.entries(keys.applied))));
   }
