@@ -1,8 +1,9 @@
-import { type Findings, hasLeader, productionFindings, quorumFindings } from '@moldau/operations';
+import { type Findings, hasLeader, productionFindings, quorumFindings, shellWord } from '@moldau/operations';
 import type { Survey } from '@moldau/server';
 import { asNodeOption, checkAsNodeAlone, openAsNode } from '../client/as-node.ts';
 import { connectionOptions, connectOptions, connectWith, protocolOf } from '../client/connect-options.ts';
 import { requireMoldau } from '../client/moldau-only.ts';
+import { securityStage } from '../cluster/security-files.ts';
 import type { Arguments, Help } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { clientFindings } from '../doctor/client-findings.ts';
@@ -99,7 +100,9 @@ async function examineAsClient(args: Arguments<typeof options>, print: Print): P
   const protocol = protocolOf(args);
   requireMoldau('moldau doctor', protocol);
   const connection = await connectionOptions(args);
+  const unfinished = unfinishedSecuring(args);
   await using cluster = await connectWith(connection, protocol).catch((error) => {
+    for (const problem of unfinished) printNotice(problem);
     if (args.bundle !== undefined) printNotice(AS_NODE);
     throw error;
   });
@@ -115,10 +118,15 @@ async function examineAsClient(args: Arguments<typeof options>, print: Print): P
     examineQuorum(surveyorAsClient(connection), needsDetails(args)),
   ]);
   return {
-    problems: [...client.problems, ...quorum.problems],
+    problems: [...unfinished, ...client.problems, ...quorum.problems],
     warnings: [...client.warnings, ...quorum.warnings],
     survey: quorum.survey,
   };
+}
+
+function unfinishedSecuring({ dir, bootstrap }: Arguments<typeof options>): string[] {
+  if (dir === undefined || bootstrap !== undefined || ['open', 'secured'].includes(securityStage(dir))) return [];
+  return [`securing is unfinished, so some nodes may admit any client: run moldau secure --dir ${shellWord(dir)}`];
 }
 
 /** Checks only the quorum, because the peer port serves no client requests. */

@@ -61,7 +61,14 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
   if (args.renew) await renew(directory, cluster.nodes);
   else if (stage !== 'secured') {
     checkAllRunning(directory, cluster.nodes);
-    await migrateToSecured(directory, printNotice);
+    const interrupted = () => {
+      printNotice(
+        `securing is unfinished; start any stopped node, and run moldau secure --dir ${shellWord(directory)}`,
+      );
+      process.kill(process.pid, 'SIGINT');
+    };
+    process.once('SIGINT', interrupted);
+    await migrateToSecured(directory, printNotice).finally(() => process.off('SIGINT', interrupted));
   }
   print(directory, cluster, args.json);
 }
@@ -95,7 +102,7 @@ function checkAllRunning(directory: string, nodes: readonly ClusterNode[]): void
 
 /** Renews the certificates without a restart. Resolves when each running node presents its new one. */
 async function renew(directory: string, nodes: readonly ClusterNode[]): Promise<void> {
-  writeCertificates(directory, nodes);
+  await writeCertificates(directory, nodes);
   for (const node of nodes) {
     const { raw, validTo } = new X509Certificate(readFileSync(securityFiles(directory).keystore(node.id)));
     signalNode(node, 'SIGHUP');

@@ -316,7 +316,7 @@ async function certifyAddedNodes(
       'rejected',
       `${authorityKey} is missing, so the new nodes get no certificates; restore it`,
     );
-  (await import('../secure/write-secrets.ts')).writeCertificates(directory, added);
+  await (await import('../secure/write-secrets.ts')).writeCertificates(directory, added, nodes);
 }
 
 /** Reports why startup is slow: other machines may not be running, or nodes may reject each other's credentials. */

@@ -11,7 +11,7 @@ import {
   X509Certificate,
 } from 'node:crypto';
 import { isIP } from 'node:net';
-import { subjectIn, Tag, writeDer, writeIdentifier } from '@moldau/security/tls';
+import { partsOf, readDer, subjectIn, Tag, writeDer, writeIdentifier } from '@moldau/security/tls';
 
 /** A private key and its certificate, both in PEM format. */
 export interface KeyAndCertificate {
@@ -73,15 +73,18 @@ function createCertificate(
   const subject = sequence(
     writeDer(Tag.SET, sequence(writeIdentifier('2.5.4.3'), writeDer(Tag.UTF8_STRING, Buffer.from(name)))),
   );
+  const issuer = authority && new X509Certificate(authority.certificate).raw;
+  const issuerId = issuer === undefined ? idOf(privateKey) : subjectKeyIdIn(issuer);
   const keyIds = [
     extension(Extension.subjectKey, writeDer(Tag.OCTET_STRING, idOf(privateKey))),
-    extension(Extension.authorityKey, sequence(writeDer(Tag.FIELD, idOf(signer)))),
+    // bounded: one extension
+    ...(issuerId === undefined ? [] : [extension(Extension.authorityKey, sequence(writeDer(Tag.FIELD, issuerId)))]),
   ];
   const signed = sequence(
     writeDer(Tag.NESTED_FIELD, writeDer(Tag.INTEGER, Buffer.of(2))), // version 3
     writeDer(Tag.INTEGER, Buffer.of(1), randomBytes(15)),
     ECDSA_WITH_SHA256,
-    authority === undefined ? subject : subjectIn(new X509Certificate(authority.certificate).raw)!.whole,
+    issuer === undefined ? subject : subjectIn(issuer)!.whole,
     sequence(timeIn(Math.min(days, 0) - 1), timeIn(days)), // valid since yesterday, to allow for clock skew
     subject,
     publicPart(privateKey),
@@ -108,6 +111,14 @@ function publicPart(key: KeyObject): Buffer {
 
 function idOf(key: KeyObject): Buffer {
   return hash('sha256', publicPart(key), 'buffer').subarray(0, 20);
+}
+
+/** An authority chooses its own key id, and a certificate that names another one is not trusted. */
+function subjectKeyIdIn(certificate: Buffer): Buffer | undefined {
+  const field = partsOf(partsOf(readDer(certificate))[0]).find(({ tag }) => tag === Tag.NESTED_FIELD + 3);
+  const extensions = field === undefined ? [] : partsOf(readDer(field.content)).map((each) => partsOf(each));
+  const found = extensions.find(([identifier]) => identifier!.whole.equals(writeIdentifier(Extension.subjectKey)));
+  return found && readDer(found.at(-1)!.content).content;
 }
 
 function timeIn(days: number): Buffer {

@@ -26,7 +26,7 @@ export async function migrateToSecured(
   const { nodes } = readCluster(directory);
   const [broker] = nodes.filter(isBroker) as [ClusterNode];
   if (securityStage(directory) === 'open') {
-    writeCertificates(directory, nodes);
+    await writeCertificates(directory, nodes);
     writeStage(directory, 'migrating');
   }
   if (securityStage(directory) === 'migrating') {

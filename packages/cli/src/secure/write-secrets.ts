@@ -1,4 +1,4 @@
-import { randomBytes, X509Certificate } from 'node:crypto';
+import { createPrivateKey, randomBytes, X509Certificate } from 'node:crypto';
 import {
   closeSync,
   existsSync,
@@ -12,26 +12,43 @@ import {
 } from 'node:fs';
 import { hostname, networkInterfaces } from 'node:os';
 import { dirname } from 'node:path';
-import { splitAddress } from '@moldau/core';
+import { listenerKey, splitAddress } from '@moldau/core';
 import type { ClusterNode } from '../cluster/cluster-file.ts';
 import { ADMIN, PROMETHEUS, type SecurityStage, securityFiles } from '../cluster/security-files.ts';
 import { CommandFailure } from '../command-failure.ts';
 import { type KeyAndCertificate, newAuthority, newCertificate } from './certificates.ts';
+import { trustFault } from './trust-fault.ts';
 
 const AUTHORITY_DAYS = 20 * 365;
 const NODE_DAYS = 2 * 365;
 const OWNER_ONLY = 0o600;
 const WORLD_READABLE = 0o644;
 
-/** Issues a new key and certificate to each node from the directory's CA, which is created on first use. */
-export function writeCertificates(directory: string, nodes: readonly ClusterNode[]): void {
+/**
+ * Issues a new key and certificate to each node from the directory's CA, which is created on first use. No keystore is
+ * replaced unless the CA's file and the truststores of all `members` accept all new certificates.
+ */
+export async function writeCertificates(
+  directory: string,
+  nodes: readonly ClusterNode[],
+  members: readonly ClusterNode[] = nodes,
+): Promise<void> {
   const files = securityFiles(directory);
   const authority = authorityOf(directory, nodes);
-  for (const node of nodes) {
+  const issued = nodes.map((node) => {
     const hosts = [...new Set([...hostsOf(node), ...previousHosts(files.keystore(node.id))])];
-    const { key, certificate } = newCertificate({ name: `node-${node.id}`, hosts, days: NODE_DAYS }, authority);
-    replace(files.keystore(node.id), key + certificate, OWNER_ONLY);
-  }
+    return { id: node.id, ...newCertificate({ name: `node-${node.id}`, hosts, days: NODE_DAYS }, authority) };
+  });
+  for (const truststore of new Set([files.authority, ...(await switchedTruststores(members))]))
+    for (const each of issued) {
+      const fault = await trustFault(each, readFileSync(truststore, 'utf8'));
+      if (fault !== undefined)
+        throw new CommandFailure(
+          'rejected',
+          `no certificate was replaced, because ${truststore} would not accept the new one of node ${each.id} (${fault}); it must contain a valid CA for ${files.authorityKey}, with its chain`,
+        );
+    }
+  for (const { id, key, certificate } of issued) replace(files.keystore(id), key + certificate, OWNER_ONLY);
 }
 
 /** Returns the user's stored password, and generates one if there is none. */
@@ -78,8 +95,7 @@ export function writeStage(directory: string, stage: Exclude<SecurityStage, 'ope
 function authorityOf(directory: string, nodes: readonly ClusterNode[]): KeyAndCertificate {
   const { authority, authorityKey, keystore, folder } = securityFiles(directory);
   const missing = [authority, authorityKey].find((file) => !existsSync(file));
-  if (missing === undefined)
-    return { key: readFileSync(authorityKey, 'utf8'), certificate: readFileSync(authority, 'utf8') };
+  if (missing === undefined) return readAuthority(authority, authorityKey);
   if (nodes.some(({ id }) => existsSync(keystore(id))))
     throw new CommandFailure(
       'rejected',
@@ -89,6 +105,35 @@ function authorityOf(directory: string, nodes: readonly ClusterNode[]): KeyAndCe
   replace(authorityKey, made.key, OWNER_ONLY);
   replace(authority, made.certificate, WORLD_READABLE);
   return made;
+}
+
+/** The file is also the nodes' truststore, so it may contain other authorities, and expired ones with the same key. */
+function readAuthority(file: string, keyFile: string): KeyAndCertificate {
+  const key = readFileSync(keyFile, 'utf8');
+  const blocks = readFileSync(file, 'utf8').match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
+  try {
+    const privateKey = createPrivateKey(key);
+    if (privateKey.asymmetricKeyType !== 'ec') throw new Error('it is not an elliptic-curve key, such as P-256');
+    const [latest] = blocks
+      .map((block) => new X509Certificate(block))
+      .filter((certificate) => certificate.checkPrivateKey(privateKey))
+      .sort((one, other) => other.validToDate.getTime() - one.validToDate.getTime());
+    if (latest === undefined) throw new Error(`it belongs to no certificate in ${file}`);
+    return { key, certificate: String(latest) };
+  } catch (error) {
+    throw new CommandFailure(
+      'rejected',
+      `no certificate was replaced, because ${keyFile} cannot issue one: ${(error as Error).message}; restore both files of the CA`,
+    );
+  }
+}
+
+/** Returns the truststores to which dynamic settings have switched the peer ports. */
+async function switchedTruststores(nodes: readonly ClusterNode[]): Promise<string[]> {
+  const { readAppliedStores } = await import('@moldau/server/io');
+  return nodes.flatMap(
+    ({ dir }) => readAppliedStores(dir).settings[listenerKey('SSL', 'ssl.truststore.location')] ?? [],
+  );
 }
 
 function hostsOf({ client, peer, http }: ClusterNode): string[] {

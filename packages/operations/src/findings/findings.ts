@@ -109,8 +109,15 @@ function* nodeFindings(health: ClusterHealth): Generator<Finding> {
     });
   for (const { id, address, reason } of lost)
     yield createFinding('bad', 'broker-unreachable', {
-      what: `broker ${id} advertises ${address}, which is unreachable from here (${reason})`,
-      do: 'set its advertised.listeners to an address that clients can reach',
+      ...(address === ':0'
+        ? {
+            what: `broker ${id} lacks the listener to which this client connected`,
+            do: 'give all brokers the same listeners',
+          }
+        : {
+            what: `broker ${id} advertises ${address}, which is unreachable from here (${reason})`,
+            do: 'set its advertised.listeners to an address that clients can reach',
+          }),
       link: `#/brokers/${id}`,
     });
   for (const { broker, error } of disks.filter(({ path, error }) => path !== '' && error !== undefined))

@@ -1,4 +1,4 @@
-export { Tag, writeDer, writeIdentifier } from '../certificates/der.ts';
+export { partsOf, readDer, Tag, writeDer, writeIdentifier } from '../certificates/der.ts';
 export { distinguishedName, subjectIn } from '../certificates/distinguished-name.ts';
 export { type PrincipalMapping, principalMapping } from '../certificates/principal-mapping.ts';
 export { clientTls, clientTlsContext, clientTlsSettings } from './client-tls.ts';
