@@ -1,5 +1,7 @@
 import { signal } from '@preact/signals';
 
+export { named } from '../src/path-names.ts';
+
 export type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
 /** The three parts of every error message: what failed, why, and what to do. */
@@ -50,14 +52,6 @@ export const unauthorizedCount = signal(0);
 /** The requests that early.ts started, by path. Each response is used once. */
 const earlyRequests: Map<string, Promise<Response>> = Reflect.get(globalThis, 'earlyRequests') ?? new Map();
 Reflect.set(globalThis, 'earlyRequests', earlyRequests);
-
-/**
- * Encodes a name as a path segment. Browsers would resolve `..`, and `topics/figures` is a route of its own, so such
- * names get a `~` prefix, which the node removes.
- */
-export function named(name: string): string {
-  return encodeURIComponent((/^(?:\.\.?$|figures$|~)/.test(name) ? `~${name}` : name).toWellFormed());
-}
 
 /** Calls a route of `api/v1`. Throws an HttpError, or the abort reason of `signal`. */
 export async function callApi<T>(method: Method, path: string, body?: unknown, signal?: AbortSignal): Promise<T> {

@@ -17,8 +17,11 @@ export interface Registration {
   readonly isNew: boolean;
 }
 
-export function subjectPath(subject: string): string {
-  return `/subjects/${encodeURIComponent(subject)}`;
+/** Throws for a name that a URL would lose, because the request would then address another resource. */
+export function subjectPath(subject: string, resource = 'subjects'): string {
+  if (/^\.{0,2}$/.test(subject))
+    throw new RegistryError(`subject '${subject}'`, { detail: 'a URL cannot contain this name', retriable: false });
+  return `/${resource}/${encodeURIComponent(subject)}`;
 }
 
 /** What a subject has only by mistake, and the remedy. */

@@ -35,7 +35,7 @@ export function versionName({ subject, version }: Pick<Version, 'subject' | 'ver
 }
 
 export function scopePath(kind: 'config' | 'mode', subject?: string): string {
-  return subject === undefined ? `/${kind}` : `/${kind}/${encodeURIComponent(subject)}`;
+  return subject === undefined ? `/${kind}` : subjectPath(subject, kind);
 }
 
 /** Throws every error but a registry's "not found". */

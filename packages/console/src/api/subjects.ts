@@ -37,6 +37,12 @@ async function describe({ node, user, params, query, signal }: RequestContext): 
   const row = rowOf(node, params.subject!);
   user.authorize('describe', 'topic', row.topic);
   const { version } = readQuery(query, { version: optional(whole(1)) });
+  // A proxy in front of the registry could resolve such a name to a subject that the user may not describe.
+  if (isExternal(node) && /(?:^|[/\\])\.{0,2}(?:[/\\]|$)/.test(row.subject))
+    throw invalidRequest(
+      `'${row.subject}' is ambiguous in a URL of the external schema registry`,
+      'use moldau schemas',
+    );
   const input = { subject: row.subject, version };
   const found = hasRegistry(node) && (await node.worker.run('subject', input, signal, schemaReaderOf({ node, user })));
   if (!found) throw unknownSubject(row.subject);
