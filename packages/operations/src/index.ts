@@ -70,7 +70,7 @@ export { HttpError, invalidRequest, rowError, toHttpError } from './http-error.t
 export { changelogOf, JobIndex, type JobLog, noScheduler, type RunOutcome } from './jobs/job-index.ts';
 export { pushChange, unwrapJob, waitingJob } from './jobs/job-record.ts';
 export { cancelJob, isApplied, requestsOf, runJob } from './jobs/job-requests.ts';
-export { changeMembers, removeUserWithRoles } from './plan/change-users.ts';
+export { changeMembers, checkIsNotOnlySuperUser, removeUserWithRoles } from './plan/change-users.ts';
 export { type ClusterLayout, checkBrokers, readLayout } from './plan/cluster-layout.ts';
 export { copyProgress, plannedRows } from './plan/copy-progress.ts';
 export { DecommissionWatch, decommission } from './plan/decommission.ts';

@@ -5,6 +5,7 @@ import {
   aclProblem,
   aclWarnings,
   changeMembers,
+  checkIsNotOnlySuperUser,
   explainAccess,
   invalidRequest,
   listRoles,
@@ -139,6 +140,7 @@ async function setUser({ node, cluster, params, body }: RequestContext): Promise
 
 async function removeUser({ node, cluster, params }: RequestContext): Promise<object> {
   const name = params.user!;
+  checkIsNotOnlySuperUser(name, node.configuration['super.users']);
   const roles = () => memberships(node).flatMap(({ role, user }) => (user === name ? role : []));
   await removeUserWithRoles(cluster.admin, name, roles());
   await waitForImage(node, () => node.image.credentials.of(name).length + roles().length === 0);

@@ -23,6 +23,7 @@ export interface VisibleCluster {
   readonly offset: number;
   /** Sorted by name. An unchanged row keeps its object identity. */
   readonly topics: readonly TopicRow[];
+  /** Includes the other topics, because Describe on the cluster shows the same totals for each node. */
   readonly loads: BrokerLoads;
   readonly survey: PartitionSurvey;
   /** Internal topics are not counted. */
@@ -126,8 +127,9 @@ async function computeVisibleCluster({ node, user }: Viewer, offset: number): Pr
   for (const topic of image.topics.values()) {
     if (slicer.isOver) await slicer.next();
     if (!user.may('describe', 'topic', topic.name)) {
-      await slicer.each(topic.partitions, ({ replicas }) => {
-        for (const id of replicas) hiddenReplicas.set(id, (hiddenReplicas.get(id) ?? 0) + 1);
+      await slicer.each(topic.partitions, (partition) => {
+        loads.add(partition);
+        for (const id of partition.replicas) hiddenReplicas.set(id, (hiddenReplicas.get(id) ?? 0) + 1);
       });
       continue;
     }

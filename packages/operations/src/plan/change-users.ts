@@ -1,5 +1,6 @@
 import { type Admin, MoldauError } from '@moldau/client';
 import { mapConcurrently } from '@moldau/core';
+import { HttpError } from '../http-error.ts';
 
 const CHANGES_AT_ONCE = 16;
 
@@ -28,4 +29,20 @@ export async function changeMembers(
   const [leaving, joining] = [[...current.difference(wanted)], [...wanted.difference(current)]];
   await mapConcurrently(leaving, CHANGES_AT_ONCE, (user) => admin.alterRoles(user, { remove: [role] }));
   await mapConcurrently(joining, CHANGES_AT_ONCE, (user) => admin.alterRoles(user, { add: [role] }));
+}
+
+/**
+ * Throws if `name` is all of `super.users`. Without it, possibly no user could administer the cluster
+ * or create the user again.
+ */
+export function checkIsNotOnlySuperUser(name: string, superUsers: string): void {
+  const principals = new Set(superUsers.split(';').flatMap((principal) => principal.trim() || []));
+  if (principals.size === 1 && principals.has(`User:${name}`))
+    throw new HttpError(
+      409,
+      'POLICY_VIOLATION',
+      `cannot remove ${name}`,
+      'it is the only super user',
+      'replace its password instead, or first add another user to super.users',
+    );
 }

@@ -1,5 +1,5 @@
 import type { Cluster, MoldauError } from '@moldau/client';
-import { listRoles, removeUserWithRoles } from '@moldau/operations';
+import { checkIsNotOnlySuperUser, listRoles, removeUserWithRoles } from '@moldau/operations';
 import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption, repeatable } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
@@ -17,6 +17,7 @@ export const help: Help = {
     "The command removes the user's credentials and roles. Its ACLs and quotas stay. Finding its roles requires " +
       'DescribeConfigs on the cluster.',
     'With that permission, `--role` fails if the user is not a member of the role.',
+    'The only user in `super.users` cannot be removed.',
   ],
   examples: [['Remove a user', 'moldau users remove alice']],
 };
@@ -27,11 +28,19 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
   await using cluster = await connectMoldau('moldau users', args);
   const isWhole = args.role.length === 0;
   const roles = isWhole ? await rolesOf(cluster, name) : args.role;
+  if (isWhole) checkIsNotOnlySuperUser(name, await superUsersOf(cluster));
   if (isWhole) await removeUserWithRoles(cluster.admin, name, roles);
   else await leaveRoles(cluster, name, roles);
   if (args.json) return printJson({ name, removed: isWhole, roles });
   if (isWhole) printLine(`removed ${name}; its ACLs and quotas stay`);
   if (roles.length > 0) printLine(`${name} is no longer a member of ${roles.join(', ')}`);
+}
+
+async function superUsersOf({ admin }: Cluster): Promise<string> {
+  const { brokers } = await admin.metadata({ topics: [] });
+  const { id } = brokers.find(({ state }) => state === 'active') ?? brokers[0]!;
+  const [description] = await admin.describeConfigs([{ type: 'broker', name: String(id) }]);
+  return description?.entries.find(({ name }) => name === 'super.users')?.value ?? '';
 }
 
 async function rolesOf(cluster: Cluster, name: string): Promise<string[]> {

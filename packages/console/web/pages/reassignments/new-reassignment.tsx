@@ -240,7 +240,7 @@ function PlanPreview({
     const after = reassignments.reduce(
       (sum, reassignment) =>
         sum + Number(reassignment.adding.includes(id)) - Number(reassignment.removing.includes(id)),
-      replicas + (plan.hiddenReplicas?.find(({ broker }) => broker === id)?.count ?? 0),
+      replicas,
     );
     return `${id} hosts ${after === 0 ? 'nothing' : count(after)}`;
   };

@@ -3,11 +3,13 @@ import { useState } from 'preact/hooks';
 import { callApi, named } from '../../api.ts';
 import { visible } from '../../format.ts';
 import { ChangeDialog } from '../../parts/change.tsx';
+import { MoldauCommand } from '../../parts/command.tsx';
 import { Field } from '../../parts/field.tsx';
 import { useFind } from '../../parts/find-field.tsx';
 import { Loaded } from '../../parts/problem.tsx';
 import { type Column, Table, textColumn } from '../../parts/table.tsx';
 import { may } from '../../session.ts';
+import { operands } from '../../shell-line.ts';
 import { POLL_MS, useApi } from '../../use-query.ts';
 
 type Role = RoleList['roles'][number];
@@ -87,7 +89,7 @@ function Password({ known, users, onClose }: { known: string; users: readonly Us
           : undefined
       }
       isReady={name !== '' && password !== ''}
-      command={['users', 'add', name || 'NAME']}
+      command={['users', 'add', operands(name || 'NAME')]}
       run={() => callApi('PUT', `users/${named(name)}`, { password }).then(() => `Saved the password of user ${name}.`)}
       isMade="it is safe to save the same password again"
       onClose={onClose}
@@ -108,7 +110,7 @@ function RemoveUser({ name, onClose }: { name: string; onClose: () => void }) {
       title={`Remove user ${name}`}
       action="Remove"
       confirmation={name}
-      command={['users', 'remove', name]}
+      command={['users', 'remove', operands(name)]}
       run={() => callApi('DELETE', `users/${named(name)}`).then(() => `Removed user ${name}.`)}
       isMade={async () => (await callApi<UserList>('GET', 'users')).users.every((user) => user.name !== name)}
       onClose={onClose}
@@ -179,8 +181,12 @@ function Members({ known, roles, onClose }: { known: Role; roles: readonly Role[
   const [role, setRole] = useState(known.role);
   const [text, setText] = useState(known.members.join('\n'));
   const members = text.split('\n').flatMap((line) => line.trim() || []);
-  const all = [...roles.filter((each) => each.role !== role), { role, members }];
-  const setting = all.flatMap((each) => each.members.map((member) => `${each.role}:${member}`)).join();
+  const [before, after] = [new Set(known.members), new Set(members)];
+  const inRole = `--role=${role || 'NAME'}`;
+  const commands = [
+    ...Array.from(before.difference(after), (user) => ['users', 'remove', operands(user), inRole]),
+    ...Array.from(after.difference(before), (user) => ['users', 'add', operands(user), '--keep-password', inRole]),
+  ];
   const isTaken = known.role === '' && roles.some((each) => each.role === role);
   return (
     <ChangeDialog
@@ -188,13 +194,15 @@ function Members({ known, roles, onClose }: { known: Role; roles: readonly Role[
       action="Save"
       fault={isTaken ? { what: `Role ${role} exists`, do: 'choose another name, or change its members' } : undefined}
       isReady={role !== '' && (known.role !== '' || members.length > 0)}
-      command={['configs', 'alter', 'broker', '--set', `role.members=${setting}`]}
       run={() => saveMembers(role, known.members, members)}
       isMade="it is safe to save the same members again"
       onClose={onClose}
     >
       {known.role === '' && <Field label="name" value={role} onChange={setRole} />}
       <Field label="users, one per line" lines={5} value={text} onChange={setText} />
+      {commands.map((words) => (
+        <MoldauCommand key={words.join(' ')} words={words} />
+      ))}
     </ChangeDialog>
   );
 }
