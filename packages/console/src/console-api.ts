@@ -11,6 +11,8 @@ import { StreamedBody } from './api/streamed-body.ts';
 import type { ConsoleNode } from './console-node.ts';
 import { ConsoleUser } from './console-user.ts';
 import { connectAs } from './forwarding.ts';
+import { segmentsOf } from './path-names.ts';
+import { QuotaExceeded } from './producer-quota.ts';
 import { BODY_BYTES_MAX, checkRequest, headerOf, parseHost } from './request-checks.ts';
 import { type Authenticated, type IncomingRequest, Sessions } from './sessions.ts';
 import { slicerOf, whenAborted } from './time-slicer.ts';
@@ -173,7 +175,8 @@ export class ConsoleApi {
         '',
         "see the node's log for the cause",
       );
-    if (status !== 401) return json(status, { error: failure }, status === 429 ? { 'retry-after': '1' } : {});
+    const retryAfter = String(known instanceof QuotaExceeded ? known.seconds : 1);
+    if (status !== 401) return json(status, { error: failure }, status === 429 ? { 'retry-after': retryAfter } : {});
     const { access } = this.#sessions;
     // A browser would respond to a challenge with its own login dialog.
     const isBrowser = headerOf(request, 'user-agent')?.startsWith('Mozilla/');
@@ -190,7 +193,7 @@ const patterns = routes.map((route) => ({ route, parts: route.path.split('/') })
 
 /** Returns the routes that match a path, in table order and regardless of method. */
 function routesOf(path: string): Matched[] {
-  const given = path.split('/');
+  const given = segmentsOf(path);
   return patterns.flatMap(({ route, parts }) => {
     const fits = (part: string, index: number) => (part.startsWith(':') ? given[index] !== '' : part === given[index]);
     if (parts.length !== given.length || !parts.every(fits)) return [];

@@ -16,7 +16,7 @@ import { slicerOf, whenAborted } from './time-slicer.ts';
 export const REQUEST_TIMEOUT_MS = 10_000;
 
 const HERE = 'here';
-const CONSOLE_CLIENT = { clientId: 'moldau-console', defaultApiTimeoutMs: REQUEST_TIMEOUT_MS };
+export const CONSOLE_CLIENT = { clientId: 'moldau-console', defaultApiTimeoutMs: REQUEST_TIMEOUT_MS };
 
 /** What a client inside a node needs. Pass the same object each time, because its transport is cached. */
 export type ConnectingNode = Pick<

@@ -7,6 +7,7 @@ import { readRoutes } from './api/read-routes.ts';
 import { registrationRoutes } from './api/registration-routes.ts';
 import type { Route, RouteContext } from './api/route.ts';
 import { settingRoutes } from './api/setting-routes.ts';
+import { ChangeQuota } from './change-quota.ts';
 import { errorResponse, RegistryError, reject } from './registry-error.ts';
 import type { RegistryNode, RegistryRequest, RegistryResponse } from './registry-node.ts';
 import { type Entry, GLOBAL } from './store/entries.ts';
@@ -28,6 +29,7 @@ export class RegistryApi {
   readonly #node: RegistryNode;
   readonly #log: SchemaLog;
   readonly #writer: SchemaWriter;
+  readonly #quota: ChangeQuota;
   #completedLineage: string | undefined;
   #promotionFailure: string | undefined;
 
@@ -35,6 +37,7 @@ export class RegistryApi {
     this.#node = node;
     this.#log = new SchemaLog(node, () => void this.#completePromotion());
     this.#writer = new SchemaWriter(node, this.#log);
+    this.#quota = new ChangeQuota(node);
   }
 
   /** Never rejects. */
@@ -75,6 +78,7 @@ export class RegistryApi {
       try {
         const preview = planner();
         if (preview.entries === undefined) return preview;
+        if (deadline === undefined) this.#quota.charge(request);
         deadline ??= clock.now() + COMMIT_MS;
         const plan = await this.#writer.commit(planner, Math.max(deadline - clock.now(), 0)).catch((error: unknown) => {
           const isUnknown =

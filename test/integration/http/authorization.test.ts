@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { type Cluster, connect } from '@moldau/client';
 import { throttle } from '@moldau/operations';
 import { startCluster, type TestCluster } from '@moldau/testing';
@@ -249,4 +250,40 @@ test('two throttles that start at once both list their replicas', async () => {
 test('a connection limit that a node could not read is rejected', async () => {
   const set = { 'max.connections.per.ip.overrides': '10.0.0.1:5,10.0.0.2=5' };
   expect((await admin.send('PATCH configs/broker', { set })).text).toContain("write '10.0.0.2=5' as address:count");
+});
+
+test('a user over producer_byte_rate gets 429 with Retry-After, without being charged', async () => {
+  await admin.json('POST topics', { name: 'uploads', partitions: 1 });
+  const uploader = await newUser('uploader', allow('uploader', 'write', 'topic', 'uploads'));
+  await admin.json('PATCH quotas', { entity: { user: 'uploader' }, set: { producer_byte_rate: 1000 } });
+  const post = (bytes: number) =>
+    uploader.send('POST topics/uploads/records', { value: randomBytes(bytes).toString('base64') });
+  await expect.poll(async () => (await post(300_000)).status).toBe(429);
+  const debtMs = await throttleMs();
+  const { status, headers } = await post(300_000);
+  expect([status, Number(headers['retry-after']) > 10]).toEqual([429, true]);
+  expect(await throttleMs()).toBeLessThanOrEqual(debtMs);
+
+  async function throttleMs(): Promise<number> {
+    return (await client.admin.quotaUse()).find(({ entity }) => entity.user === 'uploader')?.throttleMs ?? 0;
+  }
+});
+
+test('the brokers have the same counts for a user who may describe no topic', async () => {
+  const watcher = await newUser('watcher', allow('watcher', 'describe', 'cluster'));
+  expect(await watcher.json('GET brokers')).toEqual(await admin.json('GET brokers'));
+});
+
+test('a name in base64url addresses the same group as in percent encoding', async () => {
+  await admin.json('POST groups/%2Fshop/offsets', { to: 'earliest', topics: ['web'] });
+  await admin.json('DELETE groups/~/~L3Nob3A');
+  const groups = (await client.admin.listGroups()).map(({ group }) => group);
+  expect(groups.filter((group) => group.endsWith('shop'))).toEqual(['shop']);
+});
+
+test('the only super user cannot be removed', async () => {
+  expect(await admin.send('DELETE users/admin')).toMatchObject({
+    status: 409,
+    text: expect.stringContaining('only super user'),
+  });
 });

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
+import { connect as connectSdk } from '@moldau/client';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { replication } from '../../../packages/testing/src/node-configurations.ts';
 import { NodeCluster } from '../../kit/clusters/node-cluster.ts';
@@ -82,4 +83,15 @@ test('idle connections give way to a new one', async () => {
   await nodes.logged(`the port has reached http.max.connections=${CONNECTIONS}`);
   expect((await fetch(`${nodes.schemaRegistryUrl(1)}/schemas/ids/1`)).status).toBe(200);
   for (const socket of idle) socket.destroy();
+});
+
+test('a user over producer_byte_rate changes nothing, but can still look up and repeat a registration', async () => {
+  await using client = await connectSdk({ bootstrap: nodes.address(1) });
+  await client.admin.alterQuotas({ user: 'ANONYMOUS' }, { set: { producer_byte_rate: 1 } });
+  const change = async () => (await registry.send('PUT /config/a', { compatibility: levels.reverse()[0] })).json;
+  const levels = ['FULL', 'NONE'];
+  await expect.poll(change).toMatchObject({ error_code: 42901 });
+  expect((await registry.send('POST /subjects/limited/versions', SCHEMA)).status).toBe(429);
+  expect(await registry.json('POST /subjects/a/versions', SCHEMA)).toMatchObject({ id: 1 });
+  expect(await registry.json('GET /subjects')).not.toContain('limited');
 });

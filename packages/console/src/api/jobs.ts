@@ -30,16 +30,16 @@ function get(context: RequestContext): Promise<WaitingJob> {
   return readJobs(context, group!, 'one', (index, log) => index.get(log, job!));
 }
 
-function cancel(context: RequestContext): Promise<JobRequest> {
+async function cancel(context: RequestContext): Promise<JobRequest> {
   const scheduler = authorizeRequest(context);
-  return cancelJob(openProducer(context), scheduler, context.params.job!);
+  return await cancelJob(await openProducer(context, [requestsOf(scheduler)]), scheduler, context.params.job!);
 }
 
 async function run(context: RequestContext): Promise<JobRequest> {
   const scheduler = authorizeRequest(context);
   const { due } = readBody(context.body, { due: whole(0, Number.MAX_SAFE_INTEGER) });
   const application = await withLookup(context, (lookup) => describeApplication(lookup, scheduler));
-  return await runJob(openProducer(context), application, context.params.job!, due);
+  return await runJob(await openProducer(context, [requestsOf(scheduler)]), application, context.params.job!, due);
 }
 
 /** Returns the scheduler's name. The changelog shows that the topic of requests is not one of the user's own. */

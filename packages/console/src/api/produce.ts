@@ -7,6 +7,7 @@ import { fromJson, HttpError, invalidRequest, parseJsonRecord, rowError, toHttpE
 import { topicNamed } from '../cache/visible-cluster.ts';
 import { acquireSlot } from '../concurrency-slots.ts';
 import { REQUEST_TIMEOUT_MS } from '../forwarding.ts';
+import { waitForProducerQuota } from '../producer-quota.ts';
 import { RecordSearch } from '../records/record-search.ts';
 import { readStart } from '../records/search-start.ts';
 import { TopicReader } from '../records/topic-reader.ts';
@@ -81,9 +82,10 @@ function* linesOf(body: Buffer): Generator<readonly [number, string], void> {
   if (jsonLines.problemAtEnd !== undefined) throw invalidRequest(jsonLines.problemAtEnd, 'nothing was sent');
 }
 
-/** Returns an idempotent producer with `acks=all`, which closes with the request's client. */
-export function openProducer({ cluster }: RequestContext): Producer {
-  const producer = cluster.producer({
+/** Returns an idempotent producer with `acks=all` for these topics, which closes with the request's client. */
+export async function openProducer(context: RequestContext, topics: readonly string[]): Promise<Producer> {
+  await waitForProducerQuota(context, topics);
+  const producer = context.cluster.producer({
     maxRequestSize: REQUEST_BYTES_MAX,
     bufferMemory: REQUEST_BYTES_MAX,
     requestTimeoutMs: REQUEST_TIMEOUT_MS / 2,
@@ -95,7 +97,7 @@ export function openProducer({ cluster }: RequestContext): Producer {
 }
 
 async function send(context: RequestContext, records: readonly ProducerRecord[]): Promise<Produced['results']> {
-  const producer = openProducer(context);
+  const producer = await openProducer(context, [...new Set(records.map(({ topic }) => topic))]);
   const results: Promise<Produced['results'][number]>[] = [];
   await slicerOf(context.node).each(records, (record) => {
     const failed = (error: MoldauError) => ({ error: rowError(error).error! });
