@@ -11,10 +11,10 @@ import { StreamedBody } from './api/streamed-body.ts';
 import type { ConsoleNode } from './console-node.ts';
 import { ConsoleUser } from './console-user.ts';
 import { connectAs } from './forwarding.ts';
-import { segmentsOf } from './path-names.ts';
-import { QuotaExceeded } from './producer-quota.ts';
+import { QuotaExceeded } from './quota-exceeded.ts';
 import { BODY_BYTES_MAX, checkRequest, headerOf, parseHost } from './request-checks.ts';
 import { type Authenticated, type IncomingRequest, Sessions } from './sessions.ts';
+import { segmentsOf } from './shapes/path-names.ts';
 import { slicerOf, whenAborted } from './time-slicer.ts';
 
 export interface HttpRequest extends IncomingRequest {

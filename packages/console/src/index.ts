@@ -1,7 +1,7 @@
 // The web console and its HTTP API. Start with console-api.ts. A request passes request-checks.ts (Host and Origin) and
 // sessions.ts (logins), and reaches its route. The route calls the SDK as the signed-in user (console-user.ts,
 // forwarding.ts). Long work shares the event loop in time-slicer.ts. The limits of the worker's tasks: worker-tasks.ts.
-// Names in a URL: path-names.ts. The wait for `producer_byte_rate`: producer-quota.ts.
+// The wait for `producer_byte_rate`: producer-quota.ts.
 //
 // api/           routes.ts lists the routes: topics.ts, groups.ts, records.ts, produce.ts, reassignments.ts,
 //                security.ts and others. The state of applications: applications.ts. What a change does to them:
@@ -14,7 +14,7 @@
 // events/        Events from the metadata log: describe-decisions.ts.
 // watch/         When a problem counts as lasting: health-monitor.ts.
 // glass/         The live replication of one partition: partition-glass.ts.
-// shapes/        Types that the page imports too.
+// shapes/        Types that the page imports too. Names in a URL: path-names.ts.
 // stats/         Formulas that the page imports too, such as topic-balance.ts.
 // ../web/        The page, which begins in main.tsx. Requests: api.ts, live.ts. URLs: route.ts. Formats: format.ts.
 //                Form input: typed.ts. Login: shell/entry.tsx. Tables and dialogs: parts/.

@@ -1,24 +1,12 @@
 // A broker enforces `producer_byte_rate` by delaying a stream's next request. Each HTTP request has a stream of its own,
 // which would never be delayed. So the console waits for the user's current throttle time before it produces.
 import { within } from '@moldau/core';
-import { HttpError } from '@moldau/operations';
 import { methods, openStream } from '@moldau/rpc';
 import { appliedQuota, payerOf } from '@moldau/security';
 import type { RequestContext } from './api/route.ts';
 import { addressOf, CONSOLE_CLIENT, forwardingAs, REQUEST_TIMEOUT_MS } from './forwarding.ts';
+import { QuotaExceeded } from './quota-exceeded.ts';
 import { sleepAtMost } from './time-slicer.ts';
-
-export class QuotaExceeded extends HttpError {
-  /** The value of the Retry-After header. */
-  readonly seconds: number;
-
-  constructor(waitMs: number) {
-    const seconds = Math.ceil(waitMs / 1000);
-    const remedy = `retry in ${seconds} s, or raise the quota: see moldau quotas list`;
-    super(429, 'THROTTLING_QUOTA_EXCEEDED', 'the quota producer_byte_rate is exceeded', 'nothing was sent', remedy);
-    this.seconds = seconds;
-  }
-}
 
 /** Waits until the leaders of the topics no longer throttle the user. Throws QuotaExceeded if that takes too long. */
 export async function waitForProducerQuota(context: RequestContext, topics: readonly string[]): Promise<void> {

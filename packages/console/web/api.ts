@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 
-export { named } from '../src/path-names.ts';
+export { named } from '../src/shapes/path-names.ts';
 
 export type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 

@@ -15,18 +15,18 @@ interface AppliedStores {
   readonly offset: number;
 }
 
-export const APPLIED_STORES_FILE = 'tls-stores.json';
+const FILE = 'tls-stores.json';
 
 /** Throws if the file is unreadable, because the configured truststore may contain an authority that was dropped (W12). */
 export function readAppliedStores(directory: string): AppliedStores {
   try {
-    const { settings = {}, offset = 0 } = JSON.parse(readFileSync(join(directory, APPLIED_STORES_FILE), 'utf8'));
+    const { settings = {}, offset = 0 } = JSON.parse(readFileSync(join(directory, FILE), 'utf8'));
     return { settings: { ...settings }, offset };
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT' || code === 'ENOTDIR') return { settings: {}, offset: 0 };
     throw new InvalidSecuritySetting(
-      `${join(directory, APPLIED_STORES_FILE)} cannot be read, so the truststore in use is unknown: ${message}`,
+      `${join(directory, FILE)} cannot be read, so the truststore in use is unknown: ${message}`,
       'restore the file, or remove it to start with the configured stores',
     );
   }
@@ -51,11 +51,11 @@ export function followStores(
     if (!isCurrent || JSON.stringify(settings) === JSON.stringify(stored.settings)) return;
     const next = { settings, offset: loader.image.endOffset };
     try {
-      writeAppliedStores(join(directory, APPLIED_STORES_FILE), next);
+      writeAppliedStores(join(directory, FILE), next);
       stored = next;
     } catch (error) {
       logger.warn(
-        `cannot write ${APPLIED_STORES_FILE}, so a restart would use the previous keystore and truststore: ${(error as Error).message}`,
+        `cannot write ${FILE}, so a restart would use the previous keystore and truststore: ${(error as Error).message}`,
       );
     }
   });

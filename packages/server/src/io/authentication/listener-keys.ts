@@ -4,7 +4,6 @@ import { dirname, resolve } from 'node:path';
 import { type Configuration, listenerKey, listenerRow, listenerSetting, listenerSettingName } from '@moldau/core';
 import { distinguishedName, type TlsContext, TlsFault, type TlsSource, tlsContext } from '@moldau/security/tls';
 import type { DynamicSetting } from '../../settings-check.ts';
-import { APPLIED_STORES_FILE } from './applied-stores.ts';
 
 const locations = ['ssl.keystore.location', 'ssl.keystore.key.location', 'ssl.truststore.location'] as const;
 const types = ['ssl.keystore.type', 'ssl.truststore.type'] as const;
@@ -106,7 +105,7 @@ export class ListenerKeys {
       if (!(error instanceof TlsFault) || Object.keys(this.applied).length === 0) throw error;
       throw new TlsFault(
         `listener ${this.#listener} was switched to other stores, and cannot load them: ${error.what}`,
-        `restore the file, or remove ${APPLIED_STORES_FILE} from the data directory to start with the configured stores`,
+        `restore the file, or remove tls-stores.json from the data directory to start with the configured stores`,
       );
     }
   }
