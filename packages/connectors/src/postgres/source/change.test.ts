@@ -1,4 +1,3 @@
-import { randomUUID } from 'node:crypto';
 import type { StandardSchema } from '@moldau/client';
 import { type } from 'arktype';
 import * as v from 'valibot';
@@ -29,7 +28,9 @@ test.each<[string, StandardSchema]>([
   ['requires it', User.extend({ notes: z.string() })],
   ['has a default for it', User.extend({ notes: z.string().default('') })],
   ['parses it', User.extend({ notes: Document })],
-  ['is async', User.extend({ notes: z.string() }).refine(async () => true)],
+  ['is async', User.extend({ id: z.number().refine(async () => true), notes: z.string() })],
+  ['transforms the row without it', User.transform((row) => ({ ...row }))],
+  ['refines the row without it', User.refine(({ id }) => id > 0)],
   ['is of valibot', v.object({ id: v.number(), email: v.pipe(v.string(), v.transform(mask)), notes: v.string() })],
   ['is of ArkType', type({ id: 'number', email: type('string').pipe(mask), notes: 'string', '+': 'delete' })],
 ])('an update that omits a large value gets the output of a schema that %s', async (_, schema) => {
@@ -37,31 +38,51 @@ test.each<[string, StandardSchema]>([
   await expect(afterOf(schema, 'one')).rejects.toMatchObject({ issues: [{ path: ['after', 'id'] }] });
 });
 
-test.each([z.string(), z.string().default('')])(
-  'what a schema makes of an omitted value is undefined',
-  async (notes) => {
-    const schema = User.extend({ notes }).transform((row) => ({
-      email: randomUUID(),
-      address: row.email,
-      text: row.notes,
-      length: row.notes.length,
-    }));
-    const known = { email: expect.any(String), address: '***@example.com' };
-    expect(await afterOf(schema)).toStrictEqual({ ...known, text: undefined, length: undefined });
+const Optional = z.object({ id: z.number(), notes: z.string().optional() });
+const isUrgent = ({ notes }: { notes?: string | undefined }) => notes?.includes('URGENT') ?? false;
+const flagged = (row: { id: number; notes?: string | undefined }) => ({ id: row.id, urgent: isUrgent(row) });
+const valibotEntries = { id: v.number(), notes: v.optional(v.string()) };
+
+test.each<[string, StandardSchema]>([
+  ['requires it', Optional.required().transform(flagged)],
+  ['has a default for it', Optional.extend({ notes: z.string().default('') }).transform(flagged)],
+  ['tests it', Optional.transform(flagged)],
+  ['tests it later', Optional.transform(async (row) => flagged(row))],
+  ['replaces another column', Optional.overwrite((row) => ({ id: isUrgent(row) ? 2 : 3 }))],
+  ['chooses another column', z.any().transform((row) => ({ email: row.notes ? row.email : row.secret }))],
+  ['gets it as an unknown property', z.looseObject({ id: z.number() }).transform(flagged)],
+  ['tests its presence', z.any().transform((row) => ({ has: 'notes' in row }))],
+  ['tests its own presence', z.any().transform((row) => ({ has: Object.hasOwn(row, 'notes') }))],
+  ['counts the columns', z.any().transform((row) => Object.keys(row).length)],
+  ['changes its input', z.any().transform((row) => Object.assign(row, { id: Number(isUrgent(row)) }))],
+  ['has a fallback', Optional.required().catch({ id: 0, notes: '' })],
+  ['has another branch', z.union([Optional.required(), z.object({}).transform(() => ({ id: 0 }))])],
+  ['is a pipe of valibot', v.pipe(v.object(valibotEntries), v.transform(flagged))],
+  ['has a fallback of valibot', v.fallback(v.object({ id: v.number(), notes: v.string() }), { id: 0, notes: '' })],
+  ['is a pipe of ArkType', type({ id: 'number', 'notes?': 'string' }).pipe(flagged)],
+])('a consumer rejects an update that omits a large value if the schema %s', async (_, schema) => {
+  const codec = change(schema);
+  const update = { op: 'u', after: { id: 1, email: 'a', secret: 'b' }, unchanged: ['notes'] };
+  const bytes = Buffer.from(await codec.encode(update as never, context));
+  await expect(async () => codec.decode(bytes, context)).rejects.toMatchObject({
+    issues: [{ path: ['after', 'notes'], message: expect.stringContaining('REPLICA IDENTITY FULL') }],
+  });
+});
+
+test.each([(row: { notes: string }) => row.notes.length, async (row: { notes: string }) => row.notes.length])(
+  'a transformation that throws without the omitted value gets the remedy',
+  async (transform) => {
+    const bytes = Buffer.from(JSON.stringify({ op: 'u', after: {}, unchanged: ['notes'] }));
+    const schema = { '~standard': { version: 1, validate: transform } } as never;
+    await expect(async () => change(schema).decode(bytes, context)).rejects.toMatchObject({
+      issues: [{ path: ['after', 'notes'], message: expect.stringContaining('REPLICA IDENTITY FULL') }],
+    });
   },
 );
 
-test('a schema that does not read the omitted value is called once', async () => {
-  expect(await afterOf(User.transform(() => ({ version: randomUUID() })))).toEqual({ version: expect.any(String) });
-});
-
-test('a schema that has no output without the value rejects the record, but only in a consumer', async () => {
-  const schemaOf = (notes: z.ZodType) => User.extend({ notes }).transform((row) => row);
-  const codec = change(schemaOf(Document));
-  const update = { op: 'u', after: { id: 1, email: '' }, unchanged: ['notes'] };
-  const bytes = Buffer.from(await codec.encode(update as never, context));
-  await expect(async () => codec.decode(bytes, context)).rejects.toMatchObject({
-    issues: [{ path: ['after', 'notes'], message: expect.stringContaining('make the column optional') }],
-  });
-  expect(await afterOf(schemaOf(Document.optional()))).toEqual({ id: 1, email: '***@example.com' });
+test("a schema that reads the omitted value may pass the row's own values through", async () => {
+  expect(await afterOf(Optional.refine(({ id }) => id > 0))).toStrictEqual({ id: 1 });
+  expect(await afterOf(Optional.extend({ notes: z.string().default('') }).readonly())).toStrictEqual({ id: 1 });
+  const renaming = Optional.transform(({ id, notes }) => ({ id, text: notes }));
+  expect(await afterOf(renaming)).toStrictEqual({ id: 1, text: undefined });
 });

@@ -55,9 +55,9 @@ export type Change<Row, Input = Row> = {
 /**
  * Returns the codec of a captured table's values. Wrap it in `nullable`, because a tombstone follows each delete.
  *
- * @param row Validates and transforms `after`. A column in `unchanged` gets no default, and what the schema computes from it
- *   is undefined. To find that out, a consumer calls a schema that reads the column with stand-ins such as `'{}'`, except for a
- *   plain `z.object`. If the schema requires the column and rejects them, the record cannot be decoded.
+ * @param row Validates and transforms `after`. A plain object schema of zod, valibot or ArkType skips the columns in
+ *   `unchanged`. Any other schema that reads such a column must accept its absence and return the other columns as they are,
+ *   or the record cannot be decoded.
  */
 export function change<Row = Record<string, unknown>, Input = Row>(
   row?: StandardSchema<Input, Row>,
