@@ -22,6 +22,7 @@
 // postgres/sink/       Whether a record inserts, updates or deletes, and which columns it writes: rows.ts. The table's
 //                      definition and the text of its statements: table.ts. Stored offsets: offsets.ts.
 //                      Warnings about triggers, constraints and row-level security: table-checks.ts.
+//                      A value's text form: cells.ts. The parts of arrays and composite types: value-types.ts.
 // postgres/sink/io/    The sink: postgres-sink.ts. Lost connections: transactions.ts. Resets: reset-sink.ts.
 //                      A schema that `pg` ignores: ignored-schema.ts.
 

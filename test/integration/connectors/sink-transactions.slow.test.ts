@@ -51,6 +51,7 @@ describe.skipIf(!(await hasPostgres()))('postgresSink', () => {
       ['jsonb', null, ''],
       ['document', Buffer.from('[1]'), '[1]'],
       ['jsonb[]', ['1', { a: 1 }], '{1,"{\\"a\\": 1}"}'],
+      ['jsonb[]', [{}, [1, 2]], '{"{}","[1, 2]"}'],
       ['text[]', [['a,', null]], '{{"a,",NULL}}'],
       ['int[]', '[0:1]={1,2}', '[0:1]={1,2}'],
       ['bytea[]', [Uint8Array.of(0, 255)], '{"\\\\x00ff"}'],
@@ -66,6 +67,66 @@ describe.skipIf(!(await hasPostgres()))('postgresSink', () => {
     const row = Object.fromEntries(cases.map(([, value], index) => [`C"${index}`, value]));
     await store(sinkOf({ table: 'PUBLIC."A.b"' }), batchOf(row));
     expect(await postgres.query('TABLE "A.b"')).toEqual([cases.map(([, , stored]) => stored)]);
+  });
+
+  test('stores a value unchanged in every nesting of arrays, composites and domains', async () => {
+    type Case = [type: string, value: unknown, sql: string];
+    const text = ' a,"b\\ (NULL) {ž}; ';
+    let level: Case[] = [
+      ['bytea', Buffer.of(0, 255), String.raw`'\x00ff'::bytea`],
+      ['float8', Number.NaN, "'NaN'::float8"],
+      ['float8', -0, "'-0'::float8"],
+      ['text', text, `'${text}'::text`],
+      ['text', '', "''::text"],
+      ['text', 'NULL', "'NULL'::text"],
+      ['box', '(1,1),(0,0)', "'(1,1),(0,0)'::box"],
+      ['timestamptz', new Date(1), "'1970-01-01 00:00:00.001Z'::timestamptz"],
+      ['jsonb', [1, [text], { a: null }], `'${JSON.stringify([1, [text], { a: null }])}'::jsonb`],
+      ['json', '{"a": 1}', `'{"a": 1}'::json`],
+    ];
+    const [cases, definitions] = [[...level], [] as string[]];
+    for (let depth = 0; depth < 3; depth++) {
+      level = level.flatMap(([type, value, sql]): Case[] => {
+        const name = `t${definitions.length}`;
+        definitions.push(`CREATE DOMAIN ${name}d AS ${type}; CREATE TYPE ${name}c AS (a int, gone int, "B" ${type});
+          ALTER TYPE ${name}c DROP ATTRIBUTE gone`);
+        const array: Case = type.endsWith('[]')
+          ? [type, [value, value], `ARRAY[${sql}, ${sql}]`]
+          : [`${type}[]`, [value, null], `ARRAY[${sql}, NULL::${type}]`];
+        // A list inside an array of JSON is an element, and no further dimension.
+        const isAmbiguous = type.endsWith('[]') && /^[A-Z[(]*'[^']*'::json/.test(sql) && !sql.includes('ROW');
+        return [
+          [`${name}d`, value, `(${sql})::${name}d`],
+          [`${name}c`, { B: value }, `ROW(NULL, ${sql})::${name}c`],
+          ...(isAmbiguous ? [] : [array]),
+        ];
+      });
+      cases.push(...level);
+    }
+    await postgres.query(
+      `${definitions.join(';')}; CREATE TABLE nested (${cases.map(([type], n) => `c${n} ${type}`)})`,
+    );
+    // A row of the table would not fit into a page with all values.
+    const rows = cases.map(([, value], n) => ({ [`c${n}`]: value }));
+    await store(sinkOf({ table: 'nested' }), batchOf(...rows));
+    const stored = await postgres.query(`SELECT coalesce(${cases.map((_, n) => `c${n}::text`)}) FROM nested`);
+    const [expected] = await postgres.query(`SELECT ${cases.map(([, , sql]) => `(${sql})::text`)}`);
+    expect(stored.flat().sort()).toEqual(expected!.toSorted());
+  });
+
+  test('rejects a nested value that its type cannot hold', async () => {
+    await postgres.query(`CREATE TYPE part AS (name varchar(2), doc jsonb);
+      ALTER TABLE items ADD part part, ADD parts part[], ADD numbers int[], ADD doc jsonb`);
+    const sink = sinkOf();
+    const parts = [{ name: 'abc' }, { name: Buffer.of(255) }, { doc: [Infinity] }, new Map([['name', 'a']]), ['a']];
+    for (const row of [
+      ...parts.flatMap((part) => [{ part }, { parts: [part] }]),
+      ...[[[1], [[2]]], [[1], 2], [[1], [2, 3]], {}].map((numbers) => ({ numbers })),
+      ...[Number.NaN, new Date('')].map((a) => ({ doc: { a } })),
+    ])
+      await expect(store(sink, batchOf(row))).rejects.toThrow(InvalidDataError);
+    await expect(store(sink, batchOf({ parts: [{ nmae: 'a' }] }))).rejects.toThrow("has no field 'nmae'");
+    expect(await rowsAndOffset()).toEqual([0, 0]);
   });
 
   test('blames the record for a raised check violation, but not for a missing partition', async () => {

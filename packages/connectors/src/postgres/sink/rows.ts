@@ -1,13 +1,13 @@
-import { isUtf8 } from 'node:buffer';
-import { types } from 'node:util';
-import { isPromise, keepContent } from '@moldau/client/internal';
+import { isPromise } from '@moldau/client/internal';
 import { InvalidDataError } from '../../errors.ts';
 import type { Queryable } from '../sql.ts';
+import { cellOf } from './cells.ts';
 import type { Column, Table } from './table.ts';
 
 /**
  * An object with a property for each column to write, by its exact name. A column that is absent or undefined stays
- * unchanged, and gets its default in a new row. Inside JSON, a bigint becomes a string. A Map, Set, ArrayBuffer or
+ * unchanged, and gets its default in a new row. Inside JSON, a bigint becomes a string, and NaN or an infinity is an
+ * error. A list inside a `jsonb[]` is one element. A composite's absent field is null. A Map, Set, ArrayBuffer or
  * DataView with content is an error. Convert Avro's logical types yourself.
  */
 export type SinkRow = object;
@@ -157,7 +157,7 @@ async function runStatement(db: Queryable, table: Table, { operation, columns, r
 }
 
 function keyColumnsOf(key: unknown, table: Table): SinkRow {
-  if (textOf(key)?.startsWith('{"') && table.key[0]!.output !== 'byteaout')
+  if (textOf(key)?.startsWith('{"') && table.key[0]!.valueType.output !== 'byteaout')
     throw new TypeError(
       'The sink cannot delete a row by an undecoded JSON key. Give the topic the key codec json(), or pass `deleteKey`.',
     );
@@ -176,30 +176,4 @@ function cellsOf(row: SinkRow, table: Table): Record<string, unknown> {
   const entries = Object.entries(row).filter(([, value]) => value !== undefined);
   if (entries.length === 0) throw new InvalidDataError('The row has no columns.');
   return Object.fromEntries(entries.map(([name, value]) => [name, cellOf(value, table.column(name))]));
-}
-
-function jsonOf(value: object, column: Column): unknown {
-  const partOf = (name: string, part: unknown) => (typeof part === 'bigint' ? String(part) : keepContent(name, part));
-  try {
-    return JSON.parse(JSON.stringify(value, partOf));
-  } catch (cause) {
-    // Anything else comes from a `toJSON` or a getter of the application.
-    if (!(cause instanceof TypeError || cause instanceof RangeError)) throw cause;
-    throw new InvalidDataError(`The value for column '${column.name}' is invalid: ${cause.message.split('\n')[0]}.`);
-  }
-}
-
-/** Converts the values that JSON would change or reject. */
-function cellOf(value: unknown, column: Column): unknown {
-  if (Object.is(value, -0)) return '-0';
-  if (typeof value === 'bigint' || typeof value === 'number') return String(value);
-  if (value instanceof Date && Number.isNaN(value.getTime()))
-    throw new InvalidDataError(`The date for column '${column.name}' is invalid.`);
-  const isList = Array.isArray(value) || (types.isTypedArray(value) && !(value instanceof Uint8Array));
-  if (isList && column.isArray) return Array.from(value as ArrayLike<unknown>, (element) => cellOf(element, column));
-  if (typeof value !== 'object' || value === null) return value;
-  if (!(value instanceof Uint8Array)) return jsonOf(value, column);
-  if (column.output === 'byteaout') return `\\x${Buffer.from(value).toString('hex')}`;
-  if (!isUtf8(value)) throw new InvalidDataError(`The bytes for column '${column.name}' are not UTF-8.`);
-  return Buffer.from(value).toString();
 }

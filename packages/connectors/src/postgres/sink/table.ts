@@ -1,12 +1,11 @@
 import { type Queryable, quoteName } from '../sql.ts';
+import { isJson, readTypes, type ValueType } from './value-types.ts';
 
 export interface Column {
   readonly name: string;
   readonly sql: string;
   readonly type: string;
-  /** The output function of the type or of its elements. A domain has that of its base type. */
-  readonly output: string;
-  readonly isArray: boolean;
+  readonly valueType: ValueType;
   readonly isAlwaysIdentity: boolean;
   readonly isGenerated: boolean;
   readonly isRequired: boolean;
@@ -22,14 +21,17 @@ export class Table {
   static async read(db: Queryable, sql: string, key: readonly string[]): Promise<Table> {
     const { rows } = await db.query(
       `SELECT attname AS name, format_type(atttypid, atttypmod) AS type, attidentity = 'a' AS "isAlwaysIdentity",
-         coalesce(element.typoutput, own.typoutput)::text AS output, own.typcategory = 'A' AS "isArray",
+         atttypid::text AS id, own.typoutput::text AS output,
          (attnotnull OR own.typnotnull) AND NOT atthasdef AND attidentity = '' AS "isRequired",
          attgenerated <> '' AS "isGenerated", row_security_active(attrelid) AS "hasRowSecurity"
-       FROM pg_attribute JOIN pg_type own ON own.oid = atttypid LEFT JOIN pg_type element ON element.oid = own.typelem
+       FROM pg_attribute JOIN pg_type own ON own.oid = atttypid
        WHERE attrelid = $1::regclass AND attnum > 0`,
       [sql],
     );
-    const columns = rows.map((row) => ({ ...row, sql: quoteName(String(row.name)) }) as Column);
+    const types = await readTypes(db, rows as { id: string; output: string }[]);
+    const columns = rows.map(
+      (row, index) => ({ ...row, sql: quoteName(String(row.name)), valueType: types[index] }) as Column,
+    );
     return new Table(sql, columns, key, rows[0]?.hasRowSecurity === true);
   }
 
@@ -111,9 +113,7 @@ export function isEnabled(mode: string): string {
 
 /** Unlike a cast, `json_to_recordset` never truncates a value. JSON columns pass as text, so that a string is parsed. */
 function batchOf(columns: readonly Column[]): string {
-  const given = columns.map(({ sql, type, output, isArray }) =>
-    /^jsonb?_out$/.test(output) ? `${sql} text${isArray ? '[]' : ''}` : `${sql} ${type}`,
-  );
+  const given = columns.map(({ sql, type, valueType }) => `${sql} ${isJson(valueType) ? 'text' : type}`);
   return `WITH moldau_batch AS (SELECT ${columns.map(({ sql, type }) => `${sql}::${type}`)}, row_number() OVER () AS moldau_row
     FROM json_to_recordset($1) AS (${given}))`;
 }
