@@ -57,6 +57,7 @@ test('in the example service, a field that becomes optional fails, and a new opt
   const extended = await run('check', ', note: z.string().optional()');
   expect(extended.stdout).toContain('orders-value: compatible with 1 version\n');
   expect(extended.stderr).toMatch(/not checked: the key of orders.*not checked: custom refinements/s);
+  expect(extended.stderr).toMatch(/not checked: undeclared properties of orders-value.* note is new/);
   expect(extended.code).toBe(0);
   expect(await registry.get('/subjects/orders-value/versions')).toEqual([1]);
 });

@@ -83,13 +83,12 @@ async function compareWith(
     return { breaks: [{ kind: 'key', version, path: '', message }] };
   }
   const source = await fetchSource(use.registry, served);
-  const differences = (direction: 'forward' | 'backward'): Difference[] => {
+  const differences = (
+    direction: 'forward' | 'backward',
+    policy: 'CONSUMERS' | 'STRICT' = 'CONSUMERS',
+  ): Difference[] => {
     try {
-      return parsed.differencesFrom(new ParsedSchema(source), {
-        direction,
-        policy: 'CONSUMERS',
-        messages: use.messages,
-      });
+      return parsed.differencesFrom(new ParsedSchema(source), { direction, policy, messages: use.messages });
     } catch (error) {
       if (!(error instanceof InvalidSchemaError)) throw error;
       return [{ path: '', change: `cannot be compared: ${error.message}` }];
@@ -112,8 +111,19 @@ async function compareWith(
     find(source, localSource(use.local)).map(
       (path) => `${path} of ${use.subject}, whose ${what} differs from that in version ${version}`,
     );
+  // STRICT differs only in that a writer may write properties that it does not declare.
+  const undeclared = (source.schemaType === 'JSON' ? effects : [])
+    .flatMap(([kind]) => differences(kind, 'STRICT'))
+    .map(
+      (each) =>
+        `undeclared properties of ${use.subject}, which producers may write; since version ${version}, ${describeDifference(each)}`,
+    );
   return {
-    unchecked: [...notices(changedDefaults, 'default'), ...notices(changedLogicalTypes, 'logical type or precision')],
+    unchecked: [
+      ...undeclared,
+      ...notices(changedDefaults, 'default'),
+      ...notices(changedLogicalTypes, 'logical type or precision'),
+    ],
   };
 }
 

@@ -52,7 +52,7 @@ test.each([
   ['a new optional property', object({}), object({ a: STRING }), 'LENIENT CONSUMERS'],
   ['a new property in a closed object', object({}, CLOSED), object({ a: STRING }, CLOSED), 'STRICT LENIENT CONSUMERS'],
   ['a removal from a closed object', object({ a: STRING }, CLOSED), object({}, CLOSED), 'LENIENT'],
-  ['closing an object', object({}), object({}, CLOSED), 'LENIENT CONSUMERS'],
+  ['closing an object', object({}), object({}, CLOSED), 'LENIENT'],
   ['a new required property with a default', object({}), object({ a: { default: 1 } }, { required: ['a'] }), 'LENIENT'],
   ['a first property of a free object', { type: 'object' }, object({ a: STRING }), 'LENIENT'],
   ["another type for a map's values", { additionalProperties: STRING }, { additionalProperties: NUMBER }, ''],

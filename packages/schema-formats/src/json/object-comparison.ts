@@ -92,9 +92,8 @@ export class ObjectComparison {
       if (same !== undefined) return [same];
       return [...(this.#policy === 'LENIENT' ? [] : byPatterns(node)), node.otherProperties ?? ANY];
     });
-    // An explicit `additionalProperties`, as of `z.looseObject`, says that the writer passes unknown properties on.
-    const isLoose = read === NEVER && writer.nodes.some((node) => node.otherProperties === ANY);
-    if (this.#writesOnlyDeclared(writer) && !isLoose) lists.unshift(writer.nodes.flatMap(byPatterns));
+    // A codec also writes the properties that its schema does not declare, and a closed reader rejects any of them.
+    if (this.#writesOnlyDeclared(writer) && read !== NEVER) lists.unshift(writer.nodes.flatMap(byPatterns));
     const typed = lists.filter((list) => !list.includes(ANY));
     if (typed.length > 0 || this.#policy === 'LENIENT') lists = typed;
     const found = closest(lists, (list) => list.flatMap((node) => this.#compare([node], [read]))) ?? [];
