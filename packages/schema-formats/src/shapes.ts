@@ -21,6 +21,8 @@ export interface SchemaSource {
   readonly schema: string;
   /** The direct and indirect references, each once, and after those that it uses. */
   readonly dependencies: readonly { readonly name: string; readonly schema: string }[];
+  /** A name under which the references have two different schemas. Clients disagree on which of them applies. */
+  readonly ambiguousName?: string;
 }
 
 /**
@@ -55,7 +57,7 @@ export interface ComparisonRules {
   /**
    * `STRICT` and `LENIENT` are the values of `compatibilityPolicy`, which applies to JSON Schema. `CONSUMERS` is for
    * `moldau schemas check`: a writer is assumed to write only the properties that it declares, and everything that
-   * would make the reader reject such a record is a difference.
+   * would make the reader reject such a record is a difference. So is a closed object that reads an open one.
    */
   readonly policy: 'STRICT' | 'LENIENT' | 'CONSUMERS';
   /** The full names of the Protobuf messages that the newer schema's records hold, if they are known. */

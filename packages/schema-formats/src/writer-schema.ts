@@ -36,22 +36,62 @@ export function readSchemaId(content: Buffer, header?: Buffer | null): { id: Sch
   return { id, payload: !header ? rest : rest.length === 0 ? content : Buffer.concat([rest, content]) };
 }
 
+/** A served or a local schema. A local reference has no version. */
+interface Referring<Reference> extends Omit<ServedSchema, 'references'> {
+  readonly references?: readonly Reference[];
+}
+
+type AnyReference = Omit<SchemaReference, 'version'> & { readonly version?: number };
+
+/**
+ * The one resolution of references, for the registry, the codecs, the CLI and the console. It yields each reference whose
+ * schema it needs. A name means its first schema in depth-first order, as for Confluent's Java client.
+ */
+function* resolve<Reference extends AnyReference>(
+  root: Referring<Reference>,
+): Generator<Reference, SchemaSource, Referring<Reference>> {
+  const dependencies: { name: string; schema: string }[] = [];
+  const texts = new Map<string, string>();
+  const visited = new Set<unknown>();
+  let ambiguousName: string | undefined;
+  function* visit({ references }: Referring<Reference>): Generator<Reference, void, Referring<Reference>> {
+    for (const reference of references ?? []) {
+      const { name, subject, version } = reference;
+      const key = version === undefined ? reference : JSON.stringify([name, subject, version]);
+      if (visited.has(key)) continue;
+      visited.add(key);
+      const used = yield reference;
+      const isFirst = !texts.has(name);
+      if (isFirst) texts.set(name, used.schema);
+      // Two versions with one text may differ in their own references.
+      if (texts.get(name) === used.schema) yield* visit(used);
+      else ambiguousName ??= name;
+      if (isFirst) dependencies.push({ name, schema: used.schema });
+    }
+  }
+  yield* visit(root);
+  const source = { schemaType: root.schemaType ?? 'AVRO', schema: root.schema, dependencies };
+  return ambiguousName === undefined ? source : { ...source, ambiguousName };
+}
+
+/** Collects the direct and indirect references of a schema that are at hand. */
+export function resolveReferences<Reference extends AnyReference>(
+  root: Referring<Reference>,
+  find: (reference: Reference) => Referring<Reference>,
+): SchemaSource {
+  const steps = resolve(root);
+  let step = steps.next();
+  while (!step.done) step = steps.next(find(step.value));
+  return step.value;
+}
+
 /** Fetches the direct and indirect references of a schema. */
 export async function withDependencies(
   served: ServedSchema,
   fetchVersion: (reference: SchemaReference) => Promise<ServedSchema>,
 ): Promise<SchemaSource> {
-  const dependencies: { name: string; schema: string }[] = [];
-  const seen = new Set<string>();
-  const visit = async ({ references }: ServedSchema) => {
-    for (const reference of references ?? []) {
-      if (seen.has(reference.name)) continue;
-      seen.add(reference.name);
-      const used = await fetchVersion(reference);
-      await visit(used);
-      dependencies.push({ name: reference.name, schema: used.schema });
-    }
-  };
-  await visit(served);
-  return { schemaType: served.schemaType ?? 'AVRO', schema: served.schema, dependencies };
+  const steps = resolve(served);
+  let step = steps.next();
+  while (!step.done) step = steps.next(await fetchVersion(step.value));
+  return step.value;
 }

@@ -20,6 +20,7 @@ test.each<[string, LocalSchema, LocalSchema]>([
   ['minimum from 1 to none', zod(z.bigint().positive()), zod(z.bigint())],
   ['minimum from 0 to -9', zod(z.uint64()), zod(z.int64())],
   ['now allows unknown properties', zod(z.strictObject({})), zod(z.looseObject({}))],
+  ['now allows unknown properties', zod(z.strictObject({})), zod(z.object({}))],
   ['from string to bytes', avro({ type: 'string' }), avro({ type: 'bytes' })],
   ['x was renamed to "y"', avro(count), avro({ ...count, name: 'y', aliases: ['x'] })],
 ])('an older consumer is protected: %s', (change, older, newer) => {
@@ -40,4 +41,13 @@ test('a part with an id can be a reference', () => {
   expect(JSON.parse(referring.schema).definitions.Money).toEqual({ $ref: 'money.json' });
   for (const direction of ['forward', 'backward'] as const)
     expect(parsed(referring).differencesFrom(parsed(zod(schema)), { direction, policy: 'STRICT' })).toEqual([]);
+});
+
+test('a new schema cannot have two different references with one name', () => {
+  const unit = (...symbols: string[]) => ({ name: 'Unit', schema: { type: 'enum', name: 'Unit', symbols } });
+  const list = { name: 'List', schema: { type: 'record', name: 'List', fields: [{ name: 'x', type: 'Unit' }] } };
+  const using = (own: ReturnType<typeof unit>) =>
+    parsed(avroFormat(['List', 'Unit'], [{ ...list, references: [unit('A')] }, own]));
+  expect(() => using(unit('A')).validate()).not.toThrow();
+  expect(() => using(unit('B', 'A')).validate()).toThrow("two different schemas as 'Unit'");
 });

@@ -1,7 +1,7 @@
 // The sequences of requests that the codecs and the CLI share.
 
 import type { SchemaReference, SchemaSource } from '@moldau/schema-formats/shapes';
-import { withDependencies } from '@moldau/schema-formats/writer-schema';
+import { resolveReferences, withDependencies } from '@moldau/schema-formats/writer-schema';
 import { spellsOutMapEntries } from './protobuf/message-indexes.ts';
 import type { LocalSchema, RegistryRequests, ServedSchema } from './registry-contract.ts';
 import { RegistryError } from './registry-error.ts';
@@ -94,14 +94,5 @@ export function fetchSource(registry: RegistryRequests, served: ServedSchema): P
 }
 
 export function localSource(local: LocalSchema): SchemaSource {
-  const dependencies = new Map<string, { name: string; schema: string }>();
-  const visit = ({ references }: LocalSchema) => {
-    for (const used of references) {
-      if (dependencies.has(used.name)) continue;
-      visit(used);
-      dependencies.set(used.name, { name: used.name, schema: used.schema });
-    }
-  };
-  visit(local);
-  return { schemaType: local.schemaType, schema: local.schema, dependencies: [...dependencies.values()] };
+  return resolveReferences(local, (reference) => reference);
 }

@@ -9,6 +9,7 @@ import {
   type SchemaReference,
   type SchemaSource,
 } from '@moldau/schema-formats/shapes';
+import { resolveReferences } from '@moldau/schema-formats/writer-schema';
 import { reject } from '../registry-error.ts';
 import { NO_KEYS, type SchemaTask, type SchemaTaskResult } from '../schema-tasks.ts';
 import type { Metadata, SchemaContent, VersionEntry } from '../store/entries.ts';
@@ -145,10 +146,15 @@ export class Candidate {
   #findPrinting(versions: readonly VersionEntry[]): VersionEntry | undefined {
     const findings = this.#findings;
     const references = textOfReferences(this.#references);
-    const candidates = versions
-      .map((version) => ({ version, content: this.#state.contentOf(version) }))
-      .filter(({ content }) => content.schemaType === this.#given.schemaType)
-      .filter(({ content }) => textOfReferences(content.references) === references);
+    const { same = [], other = [] } = Object.groupBy(
+      versions
+        .map((version) => ({ version, content: this.#state.contentOf(version) }))
+        .filter(({ content }) => content.schemaType === this.#given.schemaType),
+      ({ content }) => (textOfReferences(content.references) === references ? 'same' : 'other'),
+    );
+    // A generated Java class sends its Avro schema with all references inlined. The last candidate has precedence.
+    const mayBeInlined = this.#given.schemaType === 'AVRO' && this.#references.length === 0;
+    const candidates = mayBeInlined ? [...other, ...same] : same;
     if (candidates.length === 0) return undefined;
     const own = findings.ownKeys;
     if (own === undefined)
@@ -279,27 +285,18 @@ function missingReference({ name, subject, version }: GivenSchema['references'][
   );
 }
 
-/** If references at several depths have one name, the schema's own takes precedence, and then the first. */
 function sourceOf(
   state: RegistryState,
   { schemaType, schema, references }: Pick<SchemaContent, 'schemaType' | 'schema' | 'references'>,
 ): SchemaSource {
-  const own = new Map(references.map((reference) => [reference.name, reference]));
-  const names = new Set<string>();
-  const dependencies: SchemaSource['dependencies'][number][] = [];
-  let length = 0;
-  const add = (reference: SchemaReference): void => {
-    const { name } = reference;
-    if (names.has(name)) return;
-    const content = state.contentOf(referenced(state, own.get(name) ?? reference));
+  let [count, length] = [0, 0];
+  return resolveReferences({ schemaType, schema, references }, (reference) => {
+    const content = state.contentOf(referenced(state, reference));
     length += content.schema.length;
-    if (names.add(name).size > REFERENCES_MAX || length > DEPENDENCY_LENGTH_MAX)
+    if (++count > REFERENCES_MAX || length > DEPENDENCY_LENGTH_MAX)
       reject('TOO_LARGE', `the schema uses more than ${REFERENCES_MAX} others, or more than 8 MiB of them`);
     if (content.schemaType !== schemaType)
-      reject('INVALID_SCHEMA', `the reference '${name}' is of type ${content.schemaType}, not ${schemaType}`);
-    for (const next of content.references) add(next);
-    dependencies.push({ name, schema: content.schema });
-  };
-  for (const reference of references) add(reference);
-  return { schemaType, schema, dependencies };
+      reject('INVALID_SCHEMA', `the reference '${reference.name}' is of type ${content.schemaType}, not ${schemaType}`);
+    return content;
+  });
 }

@@ -14,10 +14,29 @@ import type { AvroSchema, AvroType, Field, NamedType } from './avro-parser.ts';
 const TYPE_ATTRIBUTES = ['type', 'name', 'namespace', 'doc', 'aliases', 'fields', 'symbols', 'size', 'items', 'values'];
 const FIELD_ATTRIBUTES = ['type', 'doc', 'aliases', 'order', 'default'];
 
-/** The key has what Apache Avro's model of a schema retains, because Java programs print their texts from that. */
-export function avroLookupKeys({ root, defined }: AvroSchema): LookupKeys {
-  const key = sortedText([describeType(root), ...defined.map(describeDefinition)], spellAsJava);
+/**
+ * The key has what Apache Avro's model of a schema retains, because Java programs print their texts from that. The model
+ * does not show whether a type is from a reference.
+ */
+export function avroLookupKeys({ root }: AvroSchema): LookupKeys {
+  const key = sortedText([describeType(root), ...namedTypesOf(root).map(describeDefinition)], spellAsJava);
   return { stored: [key], wanted: [key] };
+}
+
+/** Returns the types in the order of their first use, which is where an inlined schema defines them. */
+function namedTypesOf(root: AvroType): NamedType[] {
+  const found = new Map<string, NamedType>();
+  const visit = (type: AvroType): void => {
+    if ('name' in type) {
+      if (found.has(type.name)) return;
+      found.set(type.name, type);
+    }
+    if (type.kind === 'record') for (const field of type.fields.values()) visit(field.type);
+    else if (type.kind === 'union') for (const branch of type.branches) visit(branch);
+    else if ('element' in type) visit(type.element);
+  };
+  visit(root);
+  return [...found.values()];
 }
 
 function describeType(type: AvroType): Json {

@@ -90,3 +90,31 @@ test('a new option in a descriptor is a new version, unless the text without it 
   await call('POST /subjects/imported/versions', { ...(await call('GET /schemas/ids/1')), id: 7 });
   expect(await call('POST /subjects/imported', annotated)).toMatchObject({ id: 7 });
 });
+
+test('an Avro schema with references is found by its inlined form', async () => {
+  const call = await newRegistry();
+  const record = (name: string, ...types: unknown[]) => ({
+    type: 'record',
+    name,
+    fields: types.map((type, index) => ({ name: `f${index}`, type })),
+  });
+  const body = (schema: object, ...names: string[]) => ({
+    schema: JSON.stringify(schema),
+    references: names.map((name) => ({ name, subject: name, version: 1 })),
+  });
+  const unit = (...symbols: string[]) => ({ type: 'enum', name: 'Unit', symbols });
+  const inlined = (type: object) => record('Order', ['null', record('Money', type)], 'Unit', ['null', 'Order']);
+  await call('POST /subjects/Unit/versions', body(unit('EUR', 'USD')));
+  await call('POST /subjects/Money/versions', body(record('Money', 'Unit'), 'Unit'));
+  const order = body(record('Order', ['null', 'Money'], 'Unit', ['null', 'Order']), 'Money', 'Unit');
+  const registered = await call('POST /subjects/a/versions', order);
+  expect(registered).toMatchObject({ id: 3 });
+  for (const path of ['a', 'a/versions', 'a?normalize=true'])
+    expect(await call(`POST /subjects/${path}`, body(inlined(unit('EUR', 'USD'))))).toEqual(registered);
+  expect(await call('POST /subjects/a', body(inlined(unit('USD', 'EUR'))))).toBe(40403);
+  // A producer that already has a version of the inlined form keeps its id.
+  await call('PUT /mode/b', { mode: 'IMPORT' });
+  await call('POST /subjects/b/versions', { ...body(inlined(unit('EUR', 'USD'))), id: 9 });
+  await call('POST /subjects/b/versions', { ...order, id: 3 });
+  expect(await call('POST /subjects/b', body(inlined({ ...unit('EUR', 'USD'), doc: '' })))).toMatchObject({ id: 9 });
+});
