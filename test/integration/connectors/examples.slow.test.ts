@@ -36,7 +36,15 @@ beforeAll(async () => {
   };
   cluster = await startCluster({ brokers: 1, settings });
   client = await cluster.client();
-  const names = ['lines', 'webhooks.received', 'webhooks', 'notifications', 'notifications.failed', 'events'];
+  const names = [
+    'lines',
+    'lines.failed',
+    'webhooks.received',
+    'webhooks',
+    'notifications',
+    'notifications.failed',
+    'events',
+  ];
   await client.admin.createTopics(names.map((name) => ({ name, partitions: 1 })));
 });
 afterAll(async () => {
@@ -69,6 +77,7 @@ test.concurrent('each line of the files arrives once after a kill', async ({ exp
   const lines = Array.from({ length: 20_000 }, (_, index) => `${index} ${'ž'.repeat(index === 9 ? 80_000 : 50)}`);
   writeFileSync(join(folder, '1.log'), `${lines.join('\n')}\n`);
   writeFileSync(join(folder, '2.log'), '');
+  writeFileSync(join(folder, '2b.log'), `${'x'.repeat(2_000_000)}\n`);
   writeFileSync(join(folder, '3.part'), 'a\r\n\r\nlast');
   const program = programOf(files, { LOG_FOLDER: folder });
   await using first = new ChildProgram(program);
@@ -79,6 +88,7 @@ test.concurrent('each line of the files arrives once after a kill', async ({ exp
   renameSync(join(folder, '3.part'), join(folder, '3.log'));
   for await (const { value } of reader) if (String(value) === 'last') break;
   expect(await valuesOf('lines')).toEqual([...lines, 'a', '', 'last']);
+  expect(await valuesOf('lines.failed')).toEqual([expect.stringMatching(/^2b.log, before byte 2000001: /)]);
 });
 
 test.concurrent('a signed webhook that is sent again after a kill arrives once', async ({ expect }) => {
