@@ -71,8 +71,10 @@ function withoutFields(schema: StandardSchema, names: readonly string[]): Standa
   const own = Object(schema);
   if (own.omit && own.shape && !own.def?.checks?.length)
     return own.omit(Object.fromEntries(names.filter((name) => name in own.shape).map((name) => [name, true])));
-  if (own.omit && own.inner?.structure && !own.inner.predicate)
-    return own.omit(...names.filter((name) => own.props.some(({ key }: { key: unknown }) => key === name)));
+  if (own.omit && own.inner?.structure && !own.inner.predicate) {
+    const keys = own.props.map(({ key }: { key: string }) => key).filter((key: string) => names.includes(key));
+    return own.omit(...keys); // bounded: a table has at most 1,600 columns
+  }
   if (!own['~run'] || !own.entries || 'pipe' in own || 'fallback' in own) return undefined;
   const entries = Object.fromEntries(Object.entries(own.entries).filter(([name]) => !names.includes(name)));
   return { '~standard': { version: 1, validate: (value) => ({ ...own, entries })['~run']({ value }, {}) } };
