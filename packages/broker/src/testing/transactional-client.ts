@@ -50,8 +50,8 @@ export class TransactionalClient {
     return resultsByTopicV3AndBelow[0]!.resultsByPartition[0]!.partitionErrorCode;
   }
 
-  produce(leader: KafkaClient, topicId: TopicId, name: string, value: string, partition = 0): number {
-    const sequence = this.#sequences.get(partition) ?? 0;
+  produce(leader: KafkaClient, topicId: TopicId, name: string, value: string, partition = 0, inFlight = 0): number {
+    const sequence = (this.#sequences.get(partition) ?? 0) + inFlight;
     const records = encodeBatch({
       records: [{ timestamp: 0 as never, value: Buffer.from(value) }],
       producerId: this.producerId as never,

@@ -110,11 +110,14 @@ function appendBatches(
   context: RequestContext,
   done: (appends: readonly LeaderAppend[]) => void,
 ): void {
-  const { admission } = broker.replicas;
+  const { admission, rejectedBatches } = broker.replicas;
   const withoutFault = () =>
     faults.some(Boolean) ? partitions.filter((_, slot) => faults[slot] === undefined) : partitions;
   const consumed = () => releaseBatches(topicData, partitions, context);
   const append = (remainingMs: number) => {
+    // These never reach their log, which would let the next batch of a producer that it does not know overtake them (I2).
+    for (const [slot, fault] of faults.entries())
+      if (fault !== undefined) rejectedBatches.add(partitions[slot]!.batches, partitions[slot]!);
     const request = {
       acks: acks as Acks,
       timeoutMs: remainingMs,

@@ -212,7 +212,7 @@ describe('a leader calls the coordinator', () => {
   const { JoinMany } = methods.Participants;
 
   /** Replaces broker 1's handler with `acceptor`. */
-  function withJoinMany(acceptor: StreamAcceptor | undefined) {
+  function withJoinMany(acceptor: StreamAcceptor | undefined, kind: 'today' | 'before' = 'today') {
     const { cluster, coordinator, leader } = threeBrokers();
     const { node, broker } = cluster.broker(1);
     const services = new Map(broker.peerServices());
@@ -220,9 +220,10 @@ describe('a leader calls the coordinator', () => {
     if (acceptor === undefined) services.delete(JoinMany.path);
     else services.set(JoinMany.path, acceptor);
     cluster.world.listen(node, services);
-    const producer = new TransactionalClient(coordinator, ID);
+    const producer = new TransactionalClient(coordinator, ID, kind);
     producer.init();
-    return { produce: () => producer.produce(leader, web, 'web', 'a'), repair, producer };
+    if (kind === 'before') producer.addPartitions('web', [0]);
+    return { produce: (inFlight = 0) => producer.produce(leader, web, 'web', 'a', 0, inFlight), repair, producer };
   }
 
   test('with unary calls if the coordinator runs an older version', () => {
@@ -235,6 +236,13 @@ describe('a leader calls the coordinator', () => {
     expect(producer.produceErrorMessage).toMatch(/^the transaction coordinator could not confirm/);
     repair();
     expect(produce()).toBe(Errors.NONE);
+  });
+
+  test.each(['today', 'before'] as const)('without letting a batch overtake one that has failed, for %s', (kind) => {
+    const { produce, repair } = withJoinMany((stream) => stream.receive({ message() {}, closed() {} }), kind);
+    expect(produce()).toBe(Errors.NOT_ENOUGH_REPLICAS);
+    repair();
+    expect([produce(1), produce(), produce()]).toEqual([Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, Errors.NONE, Errors.NONE]);
   });
 });
 
