@@ -51,6 +51,24 @@ test('a command for a whole host runs once for all its nodes', async () => {
   expect([readFileSync(runs, 'utf8'), (await describeNode(1)).maintenance]).toEqual(['127.0.0.1\n', undefined]);
 });
 
+test('a roll fails when a node returns without one of its log directories', async () => {
+  const [dropped, runs, done] = ['dropped', 'began', 'ended'].map((name) => join(cluster.directory, name));
+  const start = (dirs: string) => cluster.startReady([2], { ...cluster.seeds(1), ...BROKER, 'log.dirs': dirs });
+  const home = join(cluster.directory, '2');
+  await cluster.stop(2);
+  await start(`${home},${dropped}`);
+  await client.admin.createTopic({ name: 'single', assignment: [[2], [2], [2], [2]] });
+  await client.producer().sendMany([0, 1, 2, 3].map((partition) => ({ topic: 'single', partition, value: 'a' })));
+  const exec = `echo {id} > ${runs}; while [ -e ${runs} -a ! -e ${done} ]; do sleep 0.1; done`;
+  const rolling = roll('2', '--exec', exec, '--timeout', '10s');
+  await until('the command runs', () => existsSync(runs!));
+  await cluster.stop(2);
+  await start(home);
+  writeFileSync(done!, '');
+  expect(await rolling).toMatchObject({ code: 1, stderr: expect.stringContaining('in an offline log directory') });
+  await client.admin.deleteTopics(['single']);
+});
+
 test('a command for a whole host does not run while another node there must not stop', async () => {
   await client.admin.createTopic({ name: 'web', assignment: [[2, 3]] });
   await client.admin.requestMaintenance(2);

@@ -55,6 +55,8 @@ export async function rollNode(
       if (node.state === 'down') return `node ${node.id} is down`;
       if (hasRestarted(former, node, started)) restarted.add(node.id);
       else if (node.id === id) return `node ${id} has not restarted yet`;
+      if (node.offlineReplicas > 0)
+        return `node ${node.id} has ${node.offlineReplicas} of its replicas in an offline log directory, as moldau logdirs shows`;
       return node.state === 'active' ? undefined : `node ${node.id} has not caught up yet`;
     };
     for (const former of [...requested].flatMap((each) => nodes.get(each) ?? []))

@@ -36,6 +36,8 @@ export interface NodeDescription {
   readonly hasDroppedBrokerRole: boolean;
   /** Whether a former directory of the node is rejected, until {@link RecommissionOptions.superseded} admits it. */
   readonly hasSupersededDirectory: boolean;
+  /** The number of its replicas that are in an offline log directory. A controller of version 0.2.0 reports 0. */
+  readonly offlineReplicas: number;
   /** Changes whenever the node starts. It is an empty string for a controller that is not registered. */
   readonly incarnationId: string;
   /** The number of replicas that are assigned to the node. */

@@ -20,6 +20,7 @@ export function describeNode(nodes: ClusterNodes, id: NodeId): messages.client.N
     incarnationId: nodes.incarnationOf(id) ?? '',
     replicas: image.loadOf(id).replicas,
     leaders: [...image.partitionsOn(id)].filter(({ leader }) => leader === id).length,
+    offlineReplicas: [...image.partitionsOn(id)].filter(({ offline }) => offline.includes(id)).length,
     cordoned: !mayReceiveReplicas(image, id),
     drained,
     maintenance: maintenance && {

@@ -2466,6 +2466,8 @@ export interface NodeState {
   hasDroppedBrokerRole: boolean;
   /** a former directory of it is rejected until an operator admits it */
   hasSupersededDirectory: boolean;
+  /** those of its replicas that are in an offline log directory */
+  offlineReplicas: number;
 }
 export const NodeState = message<NodeState>('NodeState', [
   [1, 'id', 'int32'],
@@ -2489,6 +2491,7 @@ export const NodeState = message<NodeState>('NodeState', [
   [19, 'isLost', 'bool'],
   [20, 'hasDroppedBrokerRole', 'bool'],
   [21, 'hasSupersededDirectory', 'bool'],
+  [22, 'offlineReplicas', 'int32'],
 ]);
 
 export interface DescribeNodesResponse {

@@ -45,3 +45,8 @@ test('a node that starts with an offline replica is not ready before it has copi
   web.isr = [1, 2, 3];
   expect(rollout.obstacle(true)).toBeUndefined();
 });
+
+test('a node is not ready while it has the only copy of a partition offline', () => {
+  const { rollout } = imageWith([{ leader: -1, isr: [3], adding: [], offline: [3] }]);
+  expect(rollout.obstacle(true)).toContain('offline log directory');
+});

@@ -33,14 +33,15 @@ export class RolloutReadiness {
   #missingReplicas(): string | undefined {
     const { nodeId } = this.#key;
     if (hasDroppedBrokerRole(this.#image, nodeId)) return undefined;
-    // The target of a move does not count, because the partition does not rely on it yet.
-    const behind = [...this.#image.partitionsOn(nodeId)].filter(
-      ({ leader, isr, adding }) => leader !== NO_LEADER && ![...isr, ...adding].includes(nodeId),
-    );
+    const partitions = [...this.#image.partitionsOn(nodeId)];
     // A rollout that went on could take the same directory from every node, and with it all copies of a partition.
-    const offline = behind.filter((partition) => partition.offline.includes(nodeId));
+    const offline = partitions.filter((partition) => partition.offline.includes(nodeId));
     if (offline.length > 0)
       return `${offline.length} of the node's partitions are in an offline log directory; see moldau logdirs`;
+    // The target of a move does not count, because the partition does not rely on it yet.
+    const behind = partitions.filter(
+      ({ leader, isr, adding }) => leader !== NO_LEADER && ![...isr, ...adding].includes(nodeId),
+    );
     return behind.length === 0 ? undefined : `the node is not yet in the ISR of ${behind.length} of its partitions`;
   }
 
