@@ -75,8 +75,11 @@ test.skipIf(!isInstalled('jq'))("the manual's commands repair a topic whose keys
   const records = [
     ...KEYS.map((key) => ({ key, value: 'old', partition: 1 })),
     ...KEYS.slice(10).map((key, index) => ({ key, value: index < 10 ? null : 'new', partition: 0 })),
-  ];
-  await producer.sendMany(records.map((record, index) => ({ ...record, topic: rows, timestamp: Date.now() + index })));
+  ].map((record, index) => ({ ...record, topic: rows, timestamp: Date.now() + index }));
+  // Within a partition the offset decides, even if the timestamps fall.
+  const earlier = { topic: rows, partition: 1, timestamp: Date.now() - 1000 };
+  records.push({ ...earlier, key: KEYS[0]!, value: 'last' }, { ...earlier, key: KEYS[1]!, value: null });
+  await producer.sendMany(records);
   await expect(openTable(client, rows)).rejects.toThrow('new topic');
   const root = join(import.meta.dirname, '../../..');
   const [commands] = codeOf(join(root, 'docs/processing/tables.md'), 'sh');

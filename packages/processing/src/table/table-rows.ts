@@ -9,7 +9,7 @@ import type { Store } from '../state/store.ts';
 import { storeValue } from '../state/stored-value.ts';
 
 export const COPY_ROWS =
-  'stop its producers, and copy its records to a new topic in the order of their timestamps; see "Added partitions" in docs/processing/tables.md';
+  'stop its producers, and copy the last record of each key to a new topic; see "Added partitions" in docs/processing/tables.md';
 
 /** The store of recently deleted keys. No topic has this name. */
 const DELETED = ':deleted';
