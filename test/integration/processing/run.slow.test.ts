@@ -129,6 +129,29 @@ test("a reset keeps a queue or another application's group of the same name", as
   expect((await admin.describeGroups(['queue', 'other'])).map(({ error }) => error)).toEqual([undefined, undefined]);
 });
 
+test('each failed run of a repeating job keeps its own time, also when it fails again', async () => {
+  const [jobs, target] = [scheduler('cron', { partitions: 1 }), topic('cron-target', codecs)];
+  await jobs.createTopics(client);
+  await jobs.schedule(producer, { id: 'id', cron: '* * * * * *', record: { topic: target, key: 'a', value: 1 } });
+  const failed = () => cluster.records('cron.failed');
+  const redrive = async () => (await client.planRedrive('cron.failed', { to: 'cron.requests' })).execute();
+  const first = start(jobs);
+  await expect.poll(async () => (await failed()).length).toBeGreaterThan(1);
+  await first.stop();
+  const { length } = await failed();
+  await jobs.cancel(producer, 'id');
+  await redrive();
+  const second = start(jobs);
+  await expect.poll(failed).toHaveLength(2 * length);
+  await second.stop();
+  expect((await failed()).at(-1)!.headers.filter(([name]) => name === 'x-step')).toHaveLength(1);
+  await admin.createTopic({ ...target, partitions: 1 });
+  await redrive();
+  start(jobs);
+  await expect.poll(() => cluster.records(target)).toHaveLength(length);
+  expect(new Set((await cluster.records(target)).map((record) => record.header('moldau.job.due'))).size).toBe(length);
+});
+
 test('a table never mixes the rows of a deleted topic with those of its successor', async () => {
   const rows = topic('replaced-rows', codecs);
   const create = async (key: string) => {

@@ -85,6 +85,14 @@ describe.each([{ delayMs: HOUR }, { cron: '0 * * * *' }])('the job %j is written
   });
 });
 
+test('a job replaces the headers of the job from which it was scheduled', async () => {
+  const { driver, schedule } = start();
+  const headers = [['moldau.job.id', 'former'] as const, ['moldau.job.due', '1'] as const];
+  await schedule('next', { delayMs: HOUR, record: { topic: mail, value: 'again', headers } });
+  await driver.advanceTime(HOUR);
+  expect(driver.read(mail)[0]!.headers.map(([, value]) => String(value))).toEqual(['next', `${NOW + HOUR}`]);
+});
+
 test('a request to run a job without its time is a dead letter', async () => {
   const { driver, schedule, written, run } = start();
   await schedule('id', { delayMs: HOUR });

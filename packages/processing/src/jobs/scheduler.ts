@@ -233,5 +233,7 @@ function addSteps(plan: Plan, requests: string): void {
     },
   });
   const toRecord = ({ key, value }: Item) => recordOf(key as string, value as StoredJob);
-  plan.add({ kind: 'sink', label: WRITING, parents: plan.steps.slice(-1), topic: undefined, toRecord });
+  // The stored job has the time for which it was scheduled, but a redrive must repeat the time of this run.
+  const toLetter = ({ origin, value }: Item) => ({ ...origin, value: Buffer.from(JSON.stringify(value)) });
+  plan.add({ kind: 'sink', label: WRITING, parents: plan.steps.slice(-1), topic: undefined, toRecord, toLetter });
 }

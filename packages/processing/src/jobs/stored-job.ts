@@ -59,7 +59,10 @@ export function storedContents({ topic, key = null, value, headers = [] }: AnyPr
 /** The record to write when the job is due. */
 export function recordOf(id: string, { at, topic, key, value, headers = [] }: StoredJob): AnyProducerRecord {
   const decode = (text: Base64) => (text === null ? null : Buffer.from(text, 'base64'));
-  const own = headers.map(([name, text]) => [name, decode(text)] as const);
   const added = [['moldau.job.id', id] as const, ['moldau.job.due', String(at)] as const];
+  // A worker that schedules a record again may pass on the headers that identified the former job.
+  const own = headers
+    .filter(([name]) => !added.some(([other]) => other === name))
+    .map(([name, text]) => [name, decode(text)] as const);
   return { topic, key: decode(key), value: decode(value), headers: [...own, ...added] };
 }

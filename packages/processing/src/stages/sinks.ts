@@ -18,7 +18,7 @@ export function sinkStage(host: StageHost, step: SinkStep): Stage {
         if (limits instanceof MoldauError) throw limits;
         output.send(record, limits);
       } catch (error) {
-        output.fail(step, item.origin, error);
+        output.fail(step, step.toLetter?.(item) ?? item.origin, error);
       }
     return batch!;
   };

@@ -1,5 +1,6 @@
 import type { AnyProducerRecord, ConsumerRecord, MoldauError, RecordFailure } from '@moldau/client';
 import { isUsageError, sizeOf, uncompressedLetters } from '@moldau/client/internal';
+import { timesRedriven } from '@moldau/core';
 import type { LateRecord } from '../run-contract.ts';
 import type { TopicLimits } from '../runtime/record-limits.ts';
 import { rejectionOf, sizeError } from '../runtime/record-limits.ts';
@@ -13,6 +14,15 @@ import { originalTimestamp } from './redriven.ts';
 
 /** A redrive would send a letter with these headers to its origin, and that of a timer is a changelog. */
 const ORIGIN = /^x-original-(?:topic|partition|offset)$/;
+const STEP = 'x-step';
+
+/** An application may have a header of that name, so only the one that an earlier letter has added is removed. */
+function withoutEarlierStep(record: ConsumerRecord): ConsumerRecord['headers'] {
+  const { headers } = record;
+  const index = headers.findLastIndex(([name]) => name === STEP);
+  const isAdded = timesRedriven(record) > 0 && headers[index - 1]?.[0] === 'x-original-group';
+  return isAdded ? headers.toSpliced(index, 1) : headers;
+}
 
 /** The records that a task has produced since its last commit. Each is checked here, so that no broker rejects it. */
 export class TaskOutput {
@@ -80,6 +90,7 @@ export class TaskOutput {
     const limits = this.#environment.limitsOf(topic);
     const record = {
       ...failure.record,
+      headers: withoutEarlierStep(failure.record),
       timestamp: originalTimestamp(failure.record, this.#environment.ports.clock.wall()),
     };
     for (const letter of uncompressedLetters({
@@ -89,7 +100,7 @@ export class TaskOutput {
       group: this.#environment.layout.plan.name,
     })) {
       const kept = letter.headers!.filter(([name]) => failure.record.offset >= 0 || !ORIGIN.test(name));
-      if (this.#trySend({ ...letter, headers: [...kept, ['x-step', label]] }, limits) === undefined) return;
+      if (this.#trySend({ ...letter, headers: [...kept, [STEP, label]] }, limits) === undefined) return;
     }
     throw new StepError(label, failure.record, failure.error, `raise max.message.bytes of ${topic}`);
   }

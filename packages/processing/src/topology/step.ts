@@ -76,6 +76,8 @@ export interface SinkStep extends Common {
   /** Undefined if each record names its own topic. */
   readonly topic: string | undefined;
   readonly toRecord: (item: Item) => OutgoingRecord;
+  /** The record that a dead letter holds, if the item's origin would not repeat the same write. */
+  readonly toLetter?: (item: Item) => Item['origin'];
 }
 
 export type SourceStep = InputStep | ReceiveStep;
