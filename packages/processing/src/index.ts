@@ -6,7 +6,8 @@
 //             are ordered: ordering.ts.
 // run/        The start and the shutdown: topology-run.ts. Options: check-options.ts. The checks of topics: topics.ts.
 //             Rebalances: assignment.ts, assigned-task.ts. Polls and their memory: input-reader.ts. Restoring state:
-//             restore-task.ts. Commits: commit-tasks.ts. Purging repartition topics: maintenance.ts. Resets: reset.ts.
+//             restore-task.ts. Commits: commit-tasks.ts. Purging repartition topics: maintenance.ts. Resets: reset.ts,
+//             kept-layout.ts.
 //             Looking up high watermarks for waiting records, and their stalls: order-waits.ts. What a process reports:
 //             topology-status.ts.
 // task/       One task: task.ts. Its partitions, also added ones: layout.ts. Its polled records: input.ts. Its output and

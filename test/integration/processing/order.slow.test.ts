@@ -197,6 +197,42 @@ test.each(['moldau', 'kafka'] as const)(
   },
 );
 
+test.each([
+  ['moldau', 2],
+  ['kafka', 2],
+  ['moldau', 4],
+] as const)('a reset keeps each key of a grown input in its task: %s, %d tasks', async (protocol, tasks) => {
+  const name = `replayed-${protocol}-${tasks}`;
+  const [input, other, out] = [topic(`${name}-in`, codecs), topic(`${name}-other`, codecs), topic(name, codecs)];
+  await admin.createTopics([input, other, out].map((each) => ({ ...each, partitions: each === other ? tasks : 2 })));
+  const [on, stateDir] = [await cluster.client({ protocol }), join(folder, name)];
+  const app = topology(name);
+  app
+    .stream(input)
+    .aggregate('all', { state: text, initial: () => '', add: (all, value) => all + value })
+    .to(out);
+  app.stream(other).to(out);
+  const runUntil = async (rounds: number) => {
+    const stop = start(app, { stateDir }, on);
+    await expect.poll(() => values(out)).toHaveLength(rounds * keys.length);
+    await stop();
+  };
+  await sendNow(keys.map((key) => ({ topic: input, key, value: '1' })));
+  await runUntil(1);
+  await admin.createPartitions(input, 4);
+  await sendNow(keys.map((key) => ({ topic: input, key, value: '2' })));
+  await app.reset(on);
+  await app.reset(on);
+  await runUntil(3);
+  await app.reset(on);
+  await runUntil(5);
+  expect(new Set(await values(out))).toEqual(new Set(['1', '12']));
+  await admin.deleteTopics([input]);
+  await admin.createTopic({ ...input, partitions: 8 });
+  await app.reset(on);
+  expect((await admin.metadata()).topics.map((each) => each.name)).not.toContain(`${name}.tasks`);
+});
+
 test('an input with fewer partitions than there are tasks keeps its state when it grows', async () => {
   const [narrow, wide, out] = [topic('narrow', codecs), topic('wide', codecs), topic('narrow-out', codecs)];
   await admin.createTopics([narrow, wide, out].map((each) => ({ ...each, partitions: each === wide ? 4 : 2 })));

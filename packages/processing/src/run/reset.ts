@@ -6,6 +6,7 @@ import { deleteStatusTopic } from '../runtime/status-reporter.ts';
 import { deleteStoppedGroup } from '../runtime/stopped-group.ts';
 import { belongsToSource } from '../task/task-records.ts';
 import type { Plan } from '../topology/plan.ts';
+import { layoutToKeep, restoreLayout } from './kept-layout.ts';
 
 /** Deletes the group and the internal topics, and returns the names of those. */
 export async function resetTopology(client: LibraryClient, plan: Plan): Promise<string[]> {
@@ -20,6 +21,11 @@ export async function resetTopology(client: LibraryClient, plan: Plan): Promise<
   const unused = topics.flatMap(({ name }) => (plan.isInternal(name) && !used.includes(name) ? name : []));
   const former = await ofRemovedSteps(client, unused);
   await deleteStoppedGroup(admin, plan.name, [plan.tasksTopic, ...plan.sourceTopics]);
+  const layout = tasks === undefined ? undefined : await layoutToKeep(client, plan);
+  if (layout !== undefined)
+    client.ports.warn?.(
+      `the reset of '${plan.name}' keeps its ${layout.tasks} tasks, because the older records of ${layout.grown.map(([topic]) => topic).join(', ')} lie in fewer partitions; if those records are gone, delete ${plan.tasksTopic} to get a task for each partition`,
+    );
   await deleteStatusTopic(client, plan.name);
   const others = [...used, ...former].filter((name) => name !== plan.tasksTopic);
   const deleted: string[] = [];
@@ -34,6 +40,7 @@ export async function resetTopology(client: LibraryClient, plan: Plan): Promise<
     if (cause !== undefined) throw new MoldauError(cause.error, what, { cause, hint: 'call reset() again' });
     for (const { name } of results) deleted.push(name);
   }
+  if (layout !== undefined) await restoreLayout(client, plan, layout);
   const kept = unused.filter((name) => !former.includes(name));
   if (kept.length > 0)
     client.ports.warn?.(

@@ -21,7 +21,7 @@ export async function readLastCommit(
 }
 
 /** Returns the last committed value of each key, as text, for a log with few keys. It waits for transactions below `end`. */
-async function readLastValues(
+export async function readLastValues(
   client: LibraryClient,
   log: TopicPartition,
   { from, end }: { readonly from: number; readonly end: number },

@@ -50,12 +50,14 @@ export class PlacementCheck {
     const cure = `write the topic with the partitioner of Kafka's Java client (murmur2, or partitioner=murmur2_random in librdkafka), or use keyBy() on a stream`;
     const isRule =
       ++counts.misplaced >= MISPLACED_MAX.records && counts.misplaced > counts.all * MISPLACED_MAX.fraction;
+    const isRow = layout.plan.stepsOf('table').some(({ topic }) => topic.name === origin.topic);
+    const remedy = isRow
+      ? "write the key's current row again, because a redrive would replace any newer one"
+      : 'a redrive sends it there, behind any newer records of its key';
     // Records that were written between two partition counts that fit are misplaced in bulk.
     if (deadLetterTopic !== undefined && (!isRule || acceptDataLoss || layout.hasGrown(origin.topic)))
       throw Object.assign(
-        new RangeError(
-          `${found}; a redrive sends it there${layout.hasGrown(origin.topic) ? '' : `. To avoid this, ${cure}`}`,
-        ),
+        new RangeError(`${found}; ${remedy}${layout.hasGrown(origin.topic) ? '' : `. To avoid this, ${cure}`}`),
         { name: MISPLACED_RECORD },
       );
     const option = deadLetterTopic === undefined ? 'a deadLetterTopic' : 'acceptDataLoss: true';

@@ -6,6 +6,7 @@ import { SOURCE_POSITION_KEY } from '../runtime/internal-topics.ts';
 import { type Binary, toBinary, toBuffer } from '../state/binary.ts';
 import type { LocalState } from '../state/local-state.ts';
 import type { Store } from '../state/store.ts';
+import type { Plan } from '../topology/plan.ts';
 import type { StatefulStep } from '../topology/step.ts';
 import type { Environment } from './environment.ts';
 import { type KeyTasks, type Layout, LayoutChange } from './layout.ts';
@@ -74,6 +75,12 @@ export function writeRecord<Key extends keyof TaskRecords>(store: Store, key: Ke
   store.set(key as Binary, { value: toBinary(JSON.stringify(record)), timerAt: undefined });
 }
 
+/** The records of a task that has processed nothing, but whose keys are already divided. */
+export function emptyRecords(tasks: number, narrowInputs: Layout['narrowInputs']): TaskRecords {
+  const topology = { format: FORMATS.oneOffset, steps: [], cluster: '', topics: [], tasks, narrowInputs };
+  return { topology, progress: [] };
+}
+
 export function needsReset(what: string, alternative = ''): MoldauError {
   const hint = `${alternative}stop all processes of the topology and call its reset(client), which discards all its state, offsets and scheduled jobs`;
   return usageError('INVALID_CONFIG', what, hint);
@@ -98,7 +105,8 @@ export function continuation(
   if (state.store(plan.tasksTopic).get(SOURCE_POSITION_KEY as Binary)) throw belongsToSource(plan.tasksTopic);
   if (stored !== undefined && stored.format !== FORMATS.oneOffset && stored.format !== FORMATS.severalOffsets)
     throw usageError('INVALID_CONFIG', `${plan.tasksTopic} has the unknown format ${stored.format}`, 'upgrade Moldau');
-  const keyTasks = keyTasksOf(layout, stored);
+  const keyTasks = keyTasksOf(plan, stored);
+  checkTaskCount(layout, stored, keyTasks);
   if (String(layout.with(keyTasks).check().narrowInputs) !== String(narrowInputs)) throw new LayoutChange(keyTasks);
   const added = addedSteps(layout, stored, dropSteps);
   for (const { label, changelog } of added)
@@ -172,19 +180,26 @@ function reloadTables(
 }
 
 /** The stored steps show among how many tasks the keys of their inputs are divided, even after those have grown. */
-function keyTasksOf({ plan, tasks }: Layout, stored: TaskRecords['topology'] | undefined): KeyTasks {
+export function keyTasksOf(plan: Plan, stored: TaskRecords['topology'] | undefined): KeyTasks {
   const [keyTasks, shapes] = [new Map<string, number>(), new Map(stored?.steps)];
-  const inputs = stored?.topics.filter(([topic]) => !plan.isInternal(topic)) ?? [];
   for (const step of plan.stepsOf('stateful')) {
     const partitions = shapes.get(step.name)?.partitions;
     for (const { kind, topic } of partitions === undefined ? [] : plan.sourcesOf(step))
       if (kind !== 'receive' && stored!.topics.some(([name]) => name === topic.name))
         keyTasks.set(topic.name, Number(partitions));
   }
+  return new Map([...keyTasks, ...(stored?.narrowInputs ?? [])]);
+}
+
+function checkTaskCount(
+  { plan, tasks }: Layout,
+  stored: TaskRecords['topology'] | undefined,
+  keyTasks: KeyTasks,
+): void {
+  const inputs = stored?.topics.filter(([topic]) => !plan.isInternal(topic)) ?? [];
   const before = stored?.tasks ?? (inputs.length === 1 ? keyTasks.get(inputs[0]![0]) : undefined) ?? tasks;
   if (before !== tasks)
     throw needsReset(`${plan.tasksTopic} has grown from ${before} to ${tasks} partitions, which divides the state`);
-  return new Map([...keyTasks, ...(stored?.narrowInputs ?? [])]);
 }
 
 /** Throws INVALID_CONFIG for a step that is changed or missing. */
