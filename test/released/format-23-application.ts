@@ -18,7 +18,7 @@ export async function orderTea(client: Cluster, stateDir: string, order: string)
     .joinTable('price', prices, (value, price) => `${value} at ${price}`)
     .to(results);
   await client.producer().send({ topic: orders, key: 'tea', value: order });
-  const hasResult = async () => (await readTopic(client, results)).some(({ value }) => value.startsWith(order));
+  const hasResult = async () => (await readTopic(client, results)).some(({ value }) => String(value).startsWith(order));
   const done = shop.run(client, { stateDir, signal: ending.signal });
   await Promise.all([done, until('the order has a result', hasResult).finally(() => ending.abort())]);
 }
