@@ -106,8 +106,8 @@ test('both files can be replaced by changing their settings, but only within the
     const set = { [`${prefix}.location`]: certificate, [`${prefix}.key.location`]: key };
     return client.admin.alterConfigs({ type: 'broker', name: '1' }, { set });
   };
-  await alter(first.certificate, join(nodes.directory, 'other', 'tls.key'));
-  await own.logged('ssl.keystore.key.location', 'is outside the directory');
+  const outside = alter(first.certificate, join(nodes.directory, 'other', 'tls.key'));
+  await expect(outside).rejects.toThrow(/ssl.keystore.key.location.*is outside the directory/);
 
   const next = makeAuthority(join(nodes.directory, 'next')).issue({ name: 'node' });
   const certificate = readFileSync(next.certificate);
