@@ -76,7 +76,7 @@ test.each(['', 'import "missing.proto";'])('extensions, groups and built-in type
     message Order { optional google.protobuf.Value v = 1; optional group GiftNote = 2 {} extensions 10 to 20; }
     message Notes { message Inner { message Order { extensions 10 to 20; } } extend Order { optional int32 n = 10; } }`;
   expect(decode(schema, '00 0a031a0178 1314 5007')).toEqual({
-    v: { string_value: 'x' },
+    v: { stringValue: 'x' },
     giftNote: {},
     '.shop.Notes.n': 7n,
   });

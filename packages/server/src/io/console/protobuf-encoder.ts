@@ -57,9 +57,9 @@ function messageBytes(type: Message, json: unknown, depth: number): Buffer {
   return Buffer.concat(fields);
 }
 
-/** Release 0.2.0 printed `stringValue` where struct.proto has `string_value`. */
+/** The decoder prints `stringValue` where struct.proto has `string_value`. */
 function otherName({ fullName }: Message, { name }: Field): string {
-  return fullName === '.google.protobuf.Value' ? name.replace('_value', 'Value') : name;
+  return fullName === '.google.protobuf.Value' ? name.replace('Value', '_value') : name;
 }
 
 function fieldBytes(field: Field, json: unknown, depth: number): Buffer[] {

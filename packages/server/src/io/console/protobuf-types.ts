@@ -85,11 +85,7 @@ function parseWithLibrary({ schema, dependencies }: ProtoFiles): Messages {
   const before = new Set(messages());
   const names = new Set([...imports, ...parse(schema)]);
   const own = messages().filter((type) => !before.has(type) && !(type.parent instanceof protobuf.Type));
-  for (const name of names) {
-    // protobufjs has `stringValue` where struct.proto has `string_value`.
-    const types = JSON.stringify(protobuf.common.get(name)?.nested ?? {});
-    root.addJSON(JSON.parse(types.replace(/"([a-z]+)Value"/g, '"$1_value"')));
-  }
+  for (const name of names) root.addJSON(protobuf.common.get(name)?.nested ?? {});
   qualifyNames(root);
   root.resolveAll();
   return { own, all: messages() };
@@ -150,8 +146,9 @@ function parseLikeRegistry({ schema, dependencies }: ProtoFiles): Messages {
 
 function fieldOf(field: DescField | DescExtension, message: Message | undefined): Field {
   const delimited = 'delimitedEncoding' in field && field.delimitedEncoding;
-  // Groups and extensions have the names that protobufjs gives them.
-  const name = delimited ? message!.name.replace(/^./, (letter) => letter.toLowerCase()) : field.name;
+  // Groups, extensions and the fields of `Value` have the names that protobufjs gives them.
+  const own = field.parent?.typeName === 'google.protobuf.Value' ? field.jsonName : field.name;
+  const name = delimited ? message!.name.replace(/^./, (letter) => letter.toLowerCase()) : own;
   const values = field.enum?.values.map(({ name, number }) => [name, number] as const);
   const byId = values?.map(([name, number]) => [number, name]).reverse(); // The first alias wins.
   return {
