@@ -52,20 +52,30 @@ export class TransactionalClient {
 
   produce(leader: KafkaClient, topicId: TopicId, name: string, value: string, partition = 0, inFlight = 0): number {
     const sequence = (this.#sequences.get(partition) ?? 0) + inFlight;
-    const records = encodeBatch({
-      records: [{ timestamp: 0 as never, value: Buffer.from(value) }],
-      producerId: this.producerId as never,
-      producerEpoch: this.producerEpoch,
-      baseSequence: sequence,
-      transactional: true,
-    });
-    const topicData = [{ topicId, name, partitionData: [{ index: partition, records }] }];
-    const request = { transactionalId: this.transactionalId, acks: -1, timeoutMs: 5_000, topicData };
+    const request = this.#produceRequest(topicId, name, value, partition, sequence);
     const [response] = leader.call('produce', request, this.#versions[0]).responses;
     const { errorCode, errorMessage } = response!.partitionResponses[0]!;
     this.produceErrorMessage = errorMessage;
     if (errorCode === 0) this.#sequences.set(partition, sequence + 1);
     return errorCode;
+  }
+
+  /** Sends the first batches of partition 0, one for each value, without waiting for a response. */
+  pipeline(leader: KafkaClient, topicId: TopicId, name: string, values: readonly string[]): void {
+    for (const [sequence, value] of values.entries())
+      leader.send('produce', this.#produceRequest(topicId, name, value, 0, sequence), this.#versions[0]);
+  }
+
+  #produceRequest(topicId: TopicId, name: string, value: string, partition: number, baseSequence: number) {
+    const records = encodeBatch({
+      records: [{ timestamp: 0 as never, value: Buffer.from(value) }],
+      producerId: this.producerId as never,
+      producerEpoch: this.producerEpoch,
+      baseSequence,
+      transactional: true,
+    });
+    const topicData = [{ topicId, name, partitionData: [{ index: partition, records }] }];
+    return { transactionalId: this.transactionalId, acks: -1, timeoutMs: 5_000, topicData };
   }
 
   commitOffset(coordinator: KafkaClient, groupId: string, topicId: TopicId, name: string, offset: number): number {

@@ -154,14 +154,18 @@ export class TransactionVerifier {
     getOrCreate(this.#verified, partition, () => new Map()).set(producerId, verification);
   }
 
-  /** Completes the first write in the producer's queue and continues with the next ones. */
+  /**
+   * Completes the first write in the producer's queue and continues with the next ones. After a timeout, those that need
+   * the coordinator get the same error. They would be out of order, and librdkafka could then not commit the transaction.
+   */
   #complete({ producer: { producerId }, done }: PendingWrite, error: ErrorCode): void {
     const queue = this.#queues.get(producerId)!;
     done(error);
     queue.shift();
     for (let next = queue[0]; next !== undefined; next = queue[0]) {
-      if (this.#unverified(next).length > 0) return this.#callCoordinator(next);
-      next.done(Errors.NONE);
+      const isVerified = this.#unverified(next).length === 0;
+      if (!isVerified && error !== Errors.NOT_ENOUGH_REPLICAS) return this.#callCoordinator(next);
+      next.done(isVerified ? Errors.NONE : error);
       queue.shift();
     }
     this.#queues.delete(producerId);

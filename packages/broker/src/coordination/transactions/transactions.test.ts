@@ -223,7 +223,8 @@ describe('a leader calls the coordinator', () => {
     const producer = new TransactionalClient(coordinator, ID, kind);
     producer.init();
     if (kind === 'before') producer.addPartitions('web', [0]);
-    return { produce: (inFlight = 0) => producer.produce(leader, web, 'web', 'a', 0, inFlight), repair, producer };
+    const produce = (inFlight = 0) => producer.produce(leader, web, 'web', 'a', 0, inFlight);
+    return { produce, repair, producer, cluster, leader };
   }
 
   test('with unary calls if the coordinator runs an older version', () => {
@@ -243,6 +244,20 @@ describe('a leader calls the coordinator', () => {
     expect(produce()).toBe(Errors.NOT_ENOUGH_REPLICAS);
     repair();
     expect([produce(1), produce(), produce()]).toEqual([Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, Errors.NONE, Errors.NONE]);
+  });
+
+  test('and rejects the waiting batches with the first, so that librdkafka retries them all', () => {
+    const silent: StreamAcceptor = (stream) => stream.receive({ message() {}, closed() {} });
+    const { repair, producer, cluster, leader } = withJoinMany(silent, 'before');
+    producer.pipeline(leader, web, 'web', ['a', 'b', 'c']);
+    cluster.run(100);
+    repair();
+    cluster.run(10_000);
+    const rejected = { responses: [{ partitionResponses: [{ errorCode: Errors.NOT_ENOUGH_REPLICAS }] }] };
+    expect(leader.responses().map(({ response }) => response)).toMatchObject([rejected, rejected, rejected]);
+    producer.pipeline(leader, web, 'web', ['a', 'b', 'c']);
+    cluster.run(100);
+    expect(written(cluster)).toEqual(['a', 'b', 'c']);
   });
 });
 
