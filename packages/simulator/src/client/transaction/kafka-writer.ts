@@ -71,8 +71,9 @@ export class KafkaWriter implements TransactionalWriter {
       if (this.#isInDoubt) await this.#initProducerId();
       await work({
         send: async (results) => {
-          await this.#addPartitions(results.map(({ partition }) => partition));
-          await Promise.all(results.map((result) => this.#send(result)));
+          const byPartition = Map.groupBy(results, ({ partition }) => partition);
+          await this.#addPartitions([...byPartition.keys()]);
+          await Promise.all(Array.from(byPartition, ([partition, some]) => this.#send(partition, some)));
         },
         commitOffset: (offset) => this.#commitOffset(offset),
       });
@@ -111,20 +112,19 @@ export class KafkaWriter implements TransactionalWriter {
     });
   }
 
-  async #send({ partition, value }: Result): Promise<void> {
-    const baseSequence = this.#sequences[partition] ?? 0;
-    this.#sequences[partition] = baseSequence + 1;
-    const records = encodeBatch({
-      records: [{ timestamp: this.#client.ports.clock.wall(), value }],
-      producerId: this.#producerId as ProducerId,
-      producerEpoch: this.#producerEpoch,
-      baseSequence,
-      transactional: true,
-    });
+  /**
+   * Sends a batch for each result, all of them in flight together. Like librdkafka, it takes the success of a batch as proof
+   * that the earlier ones are in the log.
+   */
+  async #send(partition: number, results: readonly Result[]): Promise<void> {
+    let pending = results.map((result) => this.#nextBatch(result));
     const deadline = this.#client.ports.clock.now() + PRODUCE_MS;
     for (;;) {
-      const code = await this.#produce(partition, records);
-      if (code === Errors.NONE) return;
+      const codes = await this.#produce(partition, pending);
+      const written = codes.lastIndexOf(Errors.NONE) + 1;
+      pending = pending.slice(written);
+      if (pending.length === 0) return;
+      const code = codes[written];
       const isOver = this.#client.ports.clock.now() >= deadline;
       if (isOver || (code !== undefined && !errorInfo(code).retriable)) {
         this.#isInDoubt = true;
@@ -135,13 +135,28 @@ export class KafkaWriter implements TransactionalWriter {
     }
   }
 
-  async #produce(partition: number, records: Buffer): Promise<ErrorCode | undefined> {
+  #nextBatch({ partition, value }: Result): Buffer {
+    const baseSequence = this.#sequences[partition] ?? 0;
+    this.#sequences[partition] = baseSequence + 1;
+    return encodeBatch({
+      records: [{ timestamp: this.#client.ports.clock.wall(), value }],
+      producerId: this.#producerId as ProducerId,
+      producerEpoch: this.#producerEpoch,
+      baseSequence,
+      transactional: true,
+    });
+  }
+
+  /** Resolves to the error code of each batch, or to undefined for a batch without a response. */
+  async #produce(partition: number, batches: readonly Buffer[]): Promise<(ErrorCode | undefined)[]> {
     const known = this.#leaders.get(partition);
     const leader = known?.isOpen ? known : await this.#findLeader(partition);
-    const topicData = [{ name: this.#topic.name, partitionData: [{ index: partition, records }] }];
-    const request = { transactionalId: this.#options.transactionalId, acks: -1, timeoutMs: PRODUCE_MS, topicData };
-    const response = await leader.request('produce', request, VERSIONS.produce);
-    return response && errorIn(response);
+    const responses = batches.map((records) => {
+      const topicData = [{ name: this.#topic.name, partitionData: [{ index: partition, records }] }];
+      const request = { transactionalId: this.#options.transactionalId, acks: -1, timeoutMs: PRODUCE_MS, topicData };
+      return leader.request('produce', request, VERSIONS.produce);
+    });
+    return (await Promise.all(responses)).map((response) => response && errorIn(response));
   }
 
   #findLeader(partition: number): Promise<KafkaConnection> {

@@ -89,7 +89,8 @@ export class TransactionalProducer {
     const { topic, history } = this.#options;
     for (let input = attempt.from; input < attempt.to; input++) {
       const first = random.integer(topic.partitions);
-      const results = Array.from({ length: 1 + random.integer(topic.partitions) }, (_, i) => ({
+      // Beyond one round of the partitions, a partition gets several records at once.
+      const results = Array.from({ length: 1 + random.integer(2 * topic.partitions) }, (_, i) => ({
         partition: (first + i) % topic.partitions,
         value: encodeValue(history.write(attempt), random.integer(100)),
       }));

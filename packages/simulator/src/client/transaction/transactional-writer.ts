@@ -8,7 +8,7 @@ export interface Result {
 
 /** The operations of one transaction. */
 export interface Parts {
-  /** Resolves when all records are acknowledged. At most one record may go to each partition. */
+  /** Resolves when all records are acknowledged. */
   send(results: readonly Result[]): Promise<void>;
   /** Commits the offset of the producer's group. It must be called last. */
   commitOffset(offset: number): Promise<void>;
