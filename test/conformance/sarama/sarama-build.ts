@@ -5,8 +5,7 @@ import { goProgram } from '../../kit/clients/franz-go.ts';
 import { cachedFolder, install } from '../../kit/installation.ts';
 
 export const SARAMA_VERSION = '1.62.0';
-/** Later versions need Go 1.27. */
-const TOXIPROXY_VERSION = '2.12.0';
+const TOXIPROXY_VERSION = '2.13.0';
 
 const ADAPTER = join(import.meta.dirname, 'moldau_test.go');
 
