@@ -39,6 +39,9 @@ test.each([
   withLong(2n ** 63n - 1n),
   withLong(-(2n ** 63n)),
   holding(['null', 'string'], { default: 'a' }),
+  holding('double', { default: '0.5' }),
+  record('shop-db.2024.Value'),
+  { ...holding(color('RED')), namespace: 'shop-db.public.orders' },
   '"string"',
 ])('accepts %j', (schema) => {
   expect(rejection(schema)).toBeUndefined();
@@ -59,8 +62,9 @@ test.each([
 test.each([
   ['the default 9223372036854775808 of the field "A.n" is not a valid long', withLong(2n ** 63n)],
   ['is not a valid enum Color', holding(color('RED'), { default: 'BLUE' })],
+  ['is not a valid double', holding('double', { default: '' })],
   ['"__proto__" is not allowed', holding('int', { name: '__proto__' })],
-  ['the name "a-b"', record('a-b.Item')],
+  ['the name "a-b"', record('shop.a-b')],
   ['the record Item always contains itself', holding('Item')],
 ])('parses a schema for an import, but rejects it as a new one: %s', (cause, schema) => {
   const parsed = parse(schema);

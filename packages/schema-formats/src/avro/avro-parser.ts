@@ -178,6 +178,11 @@ export function shortestSpelling(json: Json, enclosing = ''): Json {
   return { ...named, fields: fields.map((field) => ({ ...field, type: shortestSpelling(field.type!, namespace) })) };
 }
 
+/** Java also accepts the default of a float or a double as a string. */
+export function isFloatText(json: Json): boolean {
+  return typeof json === 'string' && /^(?:NaN|[+-]?(?:Infinity|(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?))$/.test(json);
+}
+
 function isPrimitive(name: string): name is (typeof PRIMITIVES)[number] {
   return (PRIMITIVES as readonly string[]).includes(name);
 }

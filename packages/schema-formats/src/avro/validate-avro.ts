@@ -11,7 +11,7 @@ import {
   shown,
 } from '../exact-json.ts';
 import { invalid } from '../shapes.ts';
-import { type AvroType, type NamedType, typeName } from './avro-parser.ts';
+import { type AvroType, isFloatText, type NamedType, shortName, typeName } from './avro-parser.ts';
 
 /** An integer is at least the first number, and less than the second. */
 const RANGES = {
@@ -24,7 +24,8 @@ export function validateAvro(types: readonly NamedType[]): void {
   const budget = new WorkBudget();
   for (const type of types) {
     const what = `the ${type.kind} ${shown(type.name)}`;
-    for (const part of type.name.split('.')) checkName(part, what);
+    // Like Confluent's registry, this accepts any namespace. Debezium derives one from a prefix such as `shop-db`.
+    checkName(shortName(type.name), what);
     if (type.kind === 'enum') {
       for (const symbol of type.symbols.keys()) checkName(symbol, what);
       checkDefault(type.attributes.default ?? undefined, type, what, budget);
@@ -70,7 +71,7 @@ function isValueOf(type: AvroType, value: Json, budget: WorkBudget): boolean {
     }
     case 'float':
     case 'double':
-      return isNumber(value) || value === 'NaN' || value === 'Infinity' || value === '-Infinity';
+      return isNumber(value) || isFloatText(value);
     case 'string':
     case 'bytes':
     case 'fixed':

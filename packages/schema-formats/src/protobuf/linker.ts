@@ -25,6 +25,7 @@ export interface LinkedFile {
 
 /** Text has no file name, so a descriptor's own name cannot be part of the schema. Clients name a file by its reference. */
 const FILE_NAME = 'default';
+const PACKAGE_PART = /^[\w-]+$/;
 
 const isField = (proto: unknown) => isMessage(proto, wkt.FieldDescriptorProtoSchema);
 const isEnum = (proto: unknown) => isMessage(proto, wkt.EnumDescriptorProtoSchema);
@@ -106,7 +107,7 @@ export class Linker {
     this.#files.set(file.name, file);
     const define = (scope: string, name: string, proto?: Element['proto']) => {
       const full = qualified(scope, name);
-      if (!/^[a-z_]\w*$/i.test(name) || name === '__proto__')
+      if (!(proto ? /^[a-z_]\w*$/i : PACKAGE_PART).test(name) || name === '__proto__')
         invalid(`the name ${JSON.stringify(name)} is not allowed`);
       const symbol = getOrCreate(this.#symbols, full, () => ({ proto, paths: new Set<string>() }));
       if (symbol.proto !== proto) invalid(`${full} is defined twice`);

@@ -50,10 +50,14 @@ export class Tokens {
     return /^[a-z_]/i.test(this.next) ? this.take() : this.unexpected('a name');
   }
 
+  /** Unlike protoc, Confluent's registry accepts a package such as `shop-db.2024`, which Kafka Connect derives from a topic. */
   dottedName(): string {
     let name = (this.skip('.') ? '.' : '') + this.name();
-    while (this.skip('.')) name += `.${this.name()}`;
-    return name;
+    for (;;) {
+      if (this.skip('.')) name += `.${this.name()}`;
+      else if (this.next === '-' || (name.endsWith('-') ? /^\w/ : /^\.\d/).test(this.next)) name += this.take();
+      else return name;
+    }
   }
 
   integer(): number {

@@ -15,6 +15,21 @@ const count = { name: 'count', type: 'int' };
 const LONG_MAX = 2n ** 63n - 1n;
 
 test.each<[string, Schema, Schema, unknown, unknown]>([
+  ['a namespace with a hyphen', record('shop-db.R', count), record('shop-db.R', count), { count: 1 }, { count: 1 }],
+  [
+    "a writer's default that only an import may have",
+    record('R', { ...count, default: null }),
+    record('R', count),
+    { count: 1 },
+    { count: 1 },
+  ],
+  [
+    'a default of a double that is a string',
+    record('R'),
+    record('R', { name: 'rate', type: 'double', default: '0.5' }),
+    {},
+    { rate: 0.5 },
+  ],
   ['another namespace', record('a.R', count), record('b.R', count), { count: 1 }, { count: 1 }],
   [
     'aliases',

@@ -1,7 +1,15 @@
 // How Avro's types appear in JavaScript.
 import { types } from 'node:util';
 import { TOO_DEEP } from '@moldau/core';
-import { type AvroType, branchName, type Field, isNumber, isObject, type Json } from '@moldau/schema-formats/avro';
+import {
+  type AvroType,
+  branchName,
+  type Field,
+  isFloatText,
+  isNumber,
+  isObject,
+  type Json,
+} from '@moldau/schema-formats/avro';
 
 export type Union = Extract<AvroType, { kind: 'union' }>;
 
@@ -147,8 +155,8 @@ function fromJson(type: AvroType, json: Json, conversions: Conversions): unknown
 function scalarFromJson(type: AvroType, json: Json): unknown {
   if (formOfType(type) === 'bytes' && typeof json === 'string') return Buffer.from(json, 'latin1');
   if (type.kind === 'long' && isNumber(json) && /^-?\d+$/.test(`${json}`)) return BigInt(`${json}`);
-  const isSpecial = formOfType(type) === 'number' && ['NaN', 'Infinity', '-Infinity'].includes(json as string);
-  return isNumber(json) || isSpecial ? Number(json) : json;
+  const isFloat = type.kind === 'float' || type.kind === 'double';
+  return isNumber(json) || (isFloat && isFloatText(json)) ? Number(json) : json;
 }
 
 /** A class may provide a field by a getter, but what every object inherits is no field. */

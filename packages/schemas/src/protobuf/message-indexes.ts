@@ -62,7 +62,7 @@ export function spellsOutMapEntries(text: string | undefined): boolean {
 /** Finds the messages in a file that a registry has accepted, so that an application needs no parser. */
 export function outlineOf(text: string): FileOutline {
   const code = text.replace(/\/\/[^\n]*|\/\*.*?\*\/|(["'])(?:\\.|[^\\])*?\1/gs, ' ');
-  const tokens = /\b(?:package\s+([\w.]+)\s*;|message\s+(\w+)\s*\{|group\s+(\w+)\s*=|(map)\s*<)|=\s*\{|[{}]/g;
+  const tokens = /\b(?:package\s+([\w.-]+)\s*;|message\s+(\w+)\s*\{|group\s+(\w+)\s*=|(map)\s*<)|=\s*\{|[{}]/g;
   const file: FileOutline = { package: '', messageType: [] };
   const open = [file.messageType];
   let group: { body: MessageOutline[]; depth: number } | undefined;
