@@ -208,3 +208,21 @@ test('moldau copy leaves the topic of the registry out, and names the command fo
   expect(await moldau([...words, '_moldau-schemas'])).toMatchObject(ended(2, 'use moldau schemas copy'));
   expect(await target.all()).toEqual([]);
 });
+
+test('a copy warns of the subjects that cannot evolve as they are, and a namespace with a hyphen can', async () => {
+  await using source = await startRegistry();
+  await using target = await startRegistry();
+  const [invalid, note] = [null, ''].map((value) => [{ name: 'note', type: 'string', default: value }]);
+  await setMode(source, 'IMPORT');
+  await source.register('hyphen', { ...record('shop-db.public.Value'), id: 1 });
+  await source.register('corrected', { ...record('A', invalid), id: 2, version: 1 });
+  await source.register('corrected', { ...record('A', note), id: 3, version: 2 });
+  await source.register('avro', { ...record('B', invalid), id: 4 });
+  await source.register('json', { schemaType: 'JSON', schema: '{"examples": 1}', id: 5 });
+  const schema = 'syntax = "proto3"; message M { int32 a_b = 1; int32 aB = 2; }';
+  await source.register('protobuf', { schemaType: 'PROTOBUF', schema, id: 6 });
+  await setMode(source, 'READONLY');
+  const { code, stderr } = await copy(source.url, target.url, '--finish');
+  expect([code, stderr.match(/\w+(?= version \d is copied, but)/g)?.sort()]).toEqual([0, ['avro', 'json', 'protobuf']]);
+  expect(await target.register('hyphen', record('shop-db.public.Value', note))).toMatchObject({ id: 7 });
+});

@@ -14,6 +14,7 @@ import {
   versionName,
 } from './read-registry.ts';
 import { listedIds, NEXT_ID_PATH, readMaxId, reserveIds, SKIPPED_IDS, unlistedIds } from './schema-ids.ts';
+import { warningsOfStricterRules } from './stricter-rules.ts';
 
 export interface RegistryCopyOptions {
   readonly source: RegistryRequests;
@@ -41,7 +42,7 @@ export class RegistryCopy {
   }
 
   async pass(): Promise<void> {
-    const { finish, force, target: registry } = this.#options;
+    const { finish, force, notify, target: registry } = this.#options;
     const source = await this.#readSource();
     this.report.versions = source.versions.size;
     this.report.mode = (await readMode(registry)) ?? 'READWRITE';
@@ -62,6 +63,7 @@ export class RegistryCopy {
     }
     await this.#beginImport(source, target);
     await this.#apply(plan, target);
+    if (this.#isBuiltIn) for (const warning of await warningsOfStricterRules(source, this.#copied)) notify(warning);
     if (finish) await this.#finish();
     this.#copied = source;
   }

@@ -32,6 +32,8 @@ export const help: Help = {
     'The command exits with 2 before it writes anything if the target cannot represent the source, an id or a ' +
       "version names another schema there, or the source seems to hide subjects. `--force` replaces the target's " +
       "configs, and blocks its clients' registrations until `--finish`.",
+    'The built-in registry imports some schemas that it rejects as new ones, such as an Avro default of the wrong ' +
+      'type, or a file that protoc rejects. The command warns of each subject whose latest version is one.',
     '`--follow` sends four requests per subject in each pass, and outlasts outages after the first pass. It ends ' +
       'when the target leaves `IMPORT` mode, and fails if the target then lacks a version.',
     "`--finish` raises the target's next id above all of the source's, or skips 100,000 if the source does not " +
