@@ -187,6 +187,7 @@ describe.skipIf(!(await hasPostgres())).concurrent('change capture', () => {
     for (const [table, problem] of Object.entries(problems))
       await expect(shop.run({ tables: { [table]: shop.name } })).rejects.toThrow(problem);
     await expect(shop.run({ tables: { items: shop.name, 'public.items': shop.name } })).rejects.toThrow('listed twice');
+    await expect(shop.run({ tables: { parted: shop.name, part: shop.name } })).rejects.toThrow('part is listed twice');
     await expect(shop.run({ tables: { items: 'absent' } })).rejects.toThrow('absent');
     expect(await shop.sql('update child set id = 1; table pg_publication')).toEqual([]);
     expect([shop.position, await shop.slotColumn('1')]).toEqual([undefined, undefined]);

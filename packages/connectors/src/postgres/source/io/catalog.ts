@@ -56,12 +56,23 @@ type Rule = readonly [condition: string, problem: string];
 
 export const SERVER_VERSION = `current_setting('server_version_num')::int`;
 
+/**
+ * The row of `pg_type` for `type_id`. OFFSET 0 keeps this a lookup in the index. The planner overestimates a recursive query,
+ * and would otherwise read the whole catalog for each table.
+ */
+const TYPE =
+  'LATERAL (SELECT oid, typtype, typbasetype, typelem, typrelid FROM pg_type WHERE oid = type_id OFFSET 0) y';
 /** The oid of the enum that is the type of a column of `pg_attribute`, or the base of its domain. */
-const BASE_ENUM = `(WITH RECURSIVE base (type_id) AS (SELECT atttypid UNION SELECT typbasetype FROM base JOIN pg_type y ON y.oid = type_id)
-  SELECT type_id FROM base JOIN pg_type y ON y.oid = type_id WHERE typtype = 'e')`;
+const BASE_ENUM = `(WITH RECURSIVE base (type_id) AS (SELECT atttypid UNION ALL SELECT typbasetype FROM base, ${TYPE})
+  SELECT type_id FROM base, ${TYPE} WHERE typtype = 'e')`;
 /** Whether the stream contains a column of `pg_attribute`. `p` is the publication, which is null until the source creates it. */
 const IS_PUBLISHED = `(attgenerated = '' OR attgenerated = 's' AND ${SERVER_VERSION} >= 180000
   AND coalesce(to_json(p)->>'pubgencols', 's') = 's')`;
+
+/** The rows of `pg_class` for the table `c` and all its partitions. Unlike `pg_partition_tree`, it locks none of them. */
+const PARTS = `(WITH RECURSIVE parts (part_id) AS (SELECT c.oid UNION ALL SELECT inhrelid FROM parts,
+    LATERAL (SELECT inhrelid FROM pg_inherits WHERE inhparent = part_id AND c.relkind = 'p' OFFSET 0) children)
+  SELECT found.* FROM parts, LATERAL (SELECT * FROM pg_class WHERE oid = part_id OFFSET 0) found)`;
 
 const SYNCHRONOUS_STANDBY: Rule = [
   `regexp_split_to_array(lower(current_setting('synchronous_standby_names')), '[ ,()"]+') && ARRAY['*', nullif(lower(current_setting('application_name')), '')]`,
@@ -221,7 +232,8 @@ function tableRules({ outboxTable = '' }: Settings): Rule[] {
       'is a view or another object without changes of its own. List the underlying tables.',
     ],
     [
-      `(SELECT count(*) > 1 FROM listed l WHERE l.id = c.oid OR l.id IN (SELECT pg_partition_ancestors(c.oid)))`,
+      `c.oid IN (TABLE repeated)
+        OR (SELECT bool_or(relid::oid IN (TABLE ids)) FROM pg_partition_ancestors(c.oid) WHERE relid <> c.oid)`,
       'is listed twice, or together with its partitioned table. List it once.',
     ],
     ['tree.unlogged', 'or one of its partitions is unlogged. Run ALTER TABLE with SET LOGGED.'],
@@ -231,8 +243,8 @@ function tableRules({ outboxTable = '' }: Settings): Rule[] {
       'has a deferrable primary key, so publishing it would make its updates fail. Make it NOT DEFERRABLE.',
     ],
     [
-      `NOT k.valid OR EXISTS (SELECT FROM parts JOIN pg_class part ON part.oid = parts.id
-        WHERE root = c.oid AND part.relkind = 'r' AND part.relreplident = 'd' AND part.oid <> c.oid AND NOT EXISTS (
+      `NOT k.valid OR EXISTS (SELECT FROM ${PARTS} part
+        WHERE part.relkind = 'r' AND part.relreplident = 'd' AND part.oid <> c.oid AND NOT EXISTS (
           SELECT FROM pg_index, generate_series(0, indnkeyatts - 1) i, pg_attribute
           WHERE indrelid = part.oid AND indisprimary AND indisvalid AND indimmediate AND attrelid = part.oid AND attnum = indkey[i]
           HAVING array_agg(attname) @> k.names AND array_agg(attname) <@ k.names))`,
@@ -271,9 +283,8 @@ export async function readTables(db: Connection, settings: Settings, oid?: numbe
   });
   if (listed.length === 0) return [];
   const tables = await db.select<Table & { problem: string | null }>(`
-    WITH RECURSIVE listed (name, id) AS (VALUES ${listed}), ids AS (SELECT id FROM listed),
-      parts (root, id) AS (SELECT id, id FROM listed UNION SELECT root, inhrelid FROM parts
-        JOIN pg_inherits ON inhparent = id JOIN pg_class ON oid = inhrelid AND relispartition)
+    WITH listed (name, id) AS (VALUES ${listed}), ids AS (SELECT id FROM listed),
+      repeated AS (SELECT id FROM listed GROUP BY id HAVING count(*) > 1)
     SELECT name, c.oid::int8, current_database() AS database, nspname AS schema, c.relname AS table,
       CASE c.relkind WHEN 'r' THEN 'ONLY ' ELSE '' END || quote_ident(nspname) || '.' || quote_ident(c.relname) AS sql,
       k.names AS key, k.types AS "keyTypes", k.schemas AS "keySchemas", k.definition AS "keyDefinition",
@@ -293,7 +304,7 @@ export async function readTables(db: Connection, settings: Settings, oid?: numbe
         bool_or(EXISTS (SELECT FROM pg_attribute WHERE attrelid = t.oid AND NOT attisdropped AND NOT ${IS_PUBLISHED})) AS omits,
         coalesce(sum(reltuples::int8) FILTER (WHERE relkind = 'r' AND reltuples > 0), 0) AS rows,
         sum(hashtextextended(concat(relfilenode, ARRAY(SELECT xmin FROM pg_inherits WHERE inhrelid = t.oid)), 0))::text AS files
-      FROM parts JOIN pg_class t ON t.oid = parts.id WHERE root = c.oid) tree,
+      FROM ${PARTS} t) tree,
     LATERAL (SELECT array_agg(attname ORDER BY i) AS names, bool_or(NOT indimmediate) AS deferred, bool_and(indisvalid) AS valid,
         array_agg(coalesce(format_type(${BASE_ENUM}, NULL), format_type(atttypid, atttypmod)) ORDER BY i) AS types,
         json_object_agg(attname, ARRAY(SELECT enumlabel FROM pg_enum WHERE enumtypid = ${BASE_ENUM}))
@@ -301,13 +312,15 @@ export async function readTables(db: Connection, settings: Settings, oid?: numbe
         array_agg(atttypmod ORDER BY i) AS modifiers,
         string_agg(concat_ws(' ', attname, atttypid, attcollation), ',' ORDER BY i) AS definition,
         array_agg(nullif(attcollation, 0)::regcollation::text ORDER BY i) AS collations,
-        array_agg(atttypid) AS type_ids, string_agg(opcnamespace::regnamespace::text, ',') AS schemas
-      FROM pg_index, generate_series(0, indnkeyatts - 1) i, pg_attribute, pg_opclass o
-      WHERE indrelid = c.oid AND indisprimary AND attrelid = c.oid AND attnum = indkey[i] AND o.oid = indclass[i]) k,
-    LATERAL (WITH RECURSIVE used (type_id) AS (SELECT unnest(k.type_ids) UNION SELECT inner_id FROM used JOIN pg_type y ON y.oid = type_id,
+        array_agg(atttypid) AS type_ids,
+        string_agg((SELECT opcnamespace::regnamespace::text FROM pg_opclass WHERE oid = indclass[i]), ',' ORDER BY i) AS schemas
+      FROM pg_index, generate_series(0, indnkeyatts - 1) i, pg_attribute
+      WHERE indrelid = c.oid AND indisprimary AND attrelid = c.oid AND attnum = indkey[i]) k,
+    LATERAL (WITH RECURSIVE used (type_id) AS (SELECT unnest(k.type_ids) UNION SELECT inner_id FROM used, ${TYPE},
           unnest(ARRAY[typbasetype, typelem] || ARRAY(SELECT atttypid FROM pg_attribute WHERE attrelid = typrelid)
             || ARRAY(SELECT rngsubtype FROM pg_range WHERE y.oid IN (rngtypid, rngmultitypid))) inner_id)
-      SELECT array_agg(concat(v.oid, ' ', enumlabel) ORDER BY v.oid) AS labels FROM used JOIN pg_enum v ON enumtypid = type_id) e,
+      SELECT array_agg(concat(v.oid, ' ', enumlabel) ORDER BY v.oid) AS labels
+      FROM used, LATERAL (SELECT oid, enumlabel FROM pg_enum WHERE enumtypid = type_id OFFSET 0) v) e,
     LATERAL (SELECT array_agg(attname) FILTER (WHERE attgenerated = '') AS names,
         array_agg(attname) FILTER (WHERE attgenerated <> '') AS generated,
         json_agg(json_build_object('number', attnum, 'name', attname, 'typeOid', atttypid::int8, 'typeModifier', atttypmod,
