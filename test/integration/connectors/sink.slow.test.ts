@@ -1,7 +1,7 @@
 import { type Cluster, json, nullable, type RecordOf, topic } from '@moldau/client';
 import { startCluster } from '@moldau/testing';
 import type pg from 'pg';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import {
   change,
   postgresSink,
@@ -78,6 +78,12 @@ describe.skipIf(!(await hasPostgres()))('runSink with postgresSink', () => {
       ['1,a,3', '2,b,7'],
     ],
     [
+      'names_of_the_sink',
+      'id int PRIMARY KEY, moldau_row int, moldau_row1 int DEFAULT 7',
+      rows({ id: 1, moldau_row: 5 }, { id: 2, moldau_row: 1 }, { id: 1 }, { id: 2, moldau_row: 3 }),
+      ['1,5,7', '2,3,7'],
+    ],
+    [
       'deletes',
       'id int PRIMARY KEY, n int DEFAULT 7',
       [...rows({ id: 1, n: 1 }, { id: 2, n: 2 }), [1, null], [1, null], ...rows({ id: 1 }), [{ id: 2 }, null]],
@@ -119,6 +125,23 @@ describe.skipIf(!(await hasPostgres()))('runSink with postgresSink', () => {
     await create(name, columns, changes);
     await run(name, { key: ['id'], ...options }).until(reaches(name, changes.length));
     expect(await rowsOf(name)).toEqual(expected);
+  });
+
+  test('the search for an invalid record opens the sink only before the dead letter', async () => {
+    const values = Array.from({ length: 64 }, (_, id) => ({ id, n: id === 40 ? null : id }));
+    await create('sparse', 'id int PRIMARY KEY, n int NOT NULL', rows(...values));
+    await client.admin.createTopic({ name: 'sparse-failed', partitions: 1 });
+    const sink = postgresSink<RecordOf<ReturnType<typeof topicOf>>>({
+      pool,
+      table: 'sparse',
+      row: ({ value }) => value,
+    });
+    const open = vi.spyOn(sink, 'open');
+    const options = { deadLetterTopic: 'sparse-failed' };
+    const running = started((signal) => runSink(client, 'sparse', [topicOf('sparse')], sink, { ...options, signal }));
+    await running.until(reaches('sparse', 64));
+    expect(await rowsOf('sparse')).toHaveLength(63);
+    expect(open).toHaveBeenCalledTimes(2);
   });
 
   test('an invalid record ends the run or becomes a dead letter, and a missing column always ends it', async () => {

@@ -18,6 +18,7 @@ import { InvalidDataError, RetriableError } from '../errors.ts';
 import { PartitionTask } from '../partition-task.ts';
 import { backlogBytesOf, type TaskBacklog } from '../run-member.ts';
 import { checkedPosition } from './check-position.ts';
+import { statelessSinks } from './stateless-sinks.ts';
 import type { TombstoneClock } from './tombstone-clock.ts';
 
 /** A batch is also full when it has its partition's share of the member's memory. */
@@ -320,7 +321,7 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
       await this.#timed('write', () => sink.write(batch, this.lost));
     } catch (cause) {
       if (!(cause instanceof InvalidDataError) || records.length === 0) throw cause;
-      await this.#checkStoredOffset(cause);
+      if (records.length === 1 || !statelessSinks.has(sink)) await this.#checkStoredOffset(cause);
       const half = Math.ceil(records.length / 2);
       if (records.length === 1) await this.#reject(rawOf(records[0]!), cause);
       else await this.#write(records.slice(0, half), before(records[half], next));

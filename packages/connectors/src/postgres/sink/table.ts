@@ -17,6 +17,8 @@ export class Table {
   readonly #columns: ReadonlyMap<string, Column>;
   readonly key: readonly Column[];
   readonly hasRowSecurity: boolean;
+  /** The name under which a batch numbers its rows. No column has it. */
+  readonly #rowNumber: string;
 
   static async read(db: Queryable, sql: string, key: readonly string[]): Promise<Table> {
     const { rows } = await db.query(
@@ -40,6 +42,9 @@ export class Table {
     this.#columns = new Map(columns.map((column) => [column.name, column]));
     this.key = key.map((name) => this.column(name));
     this.hasRowSecurity = hasRowSecurity;
+    let rowNumber = 'moldau_row';
+    for (let suffix = 1; this.#columns.has(rowNumber); suffix++) rowNumber = `moldau_row${suffix}`;
+    this.#rowNumber = rowNumber;
   }
 
   column(name: string): Column {
@@ -57,12 +62,12 @@ export class Table {
   }
 
   delete(): string {
-    return `${batchOf(this.key)} DELETE FROM ${this.sql} target USING moldau_batch WHERE ${this.#hasSameKey()}`;
+    return `${this.#batchOf(this.key)} DELETE FROM ${this.sql} target USING moldau_batch WHERE ${this.#hasSameKey()}`;
   }
 
   /** Selects a row of the batch that the table lacks. */
   findMissing(): string {
-    return `${batchOf(this.key)} SELECT FROM moldau_batch WHERE NOT EXISTS (SELECT FROM ${this.sql} target WHERE ${this.#hasSameKey()}) LIMIT 1`;
+    return `${this.#batchOf(this.key)} SELECT FROM moldau_batch WHERE NOT EXISTS (SELECT FROM ${this.sql} target WHERE ${this.#hasSameKey()}) LIMIT 1`;
   }
 
   /** Selects a row whose value in this column differs from that of the batch. */
@@ -80,25 +85,32 @@ export class Table {
   upsert(columns: readonly Column[], mayInsert: boolean): string {
     const names = columns.map(({ sql }) => sql);
     const insert = `INSERT INTO ${this.sql} AS target (${names}) OVERRIDING SYSTEM VALUE SELECT ${names} FROM moldau_batch`;
-    if (this.key.length === 0) return `${batchOf(columns)} ${insert}`;
+    if (this.key.length === 0) return `${this.#batchOf(columns)} ${insert}`;
     const changed = columns.filter(({ isAlwaysIdentity }) => !isAlwaysIdentity);
     const set = (from: string) => `SET ${changed.map(({ sql }) => `${sql} = ${from}.${sql}`)}`;
     const action = changed.length === 0 ? 'NOTHING' : `UPDATE ${set('excluded')}`;
     const conflict = `ON CONFLICT (${this.key.map(({ sql }) => sql)}) DO ${action}`;
-    if (columns.length === this.#columns.size) return `${batchOf(columns)} ${insert} ${conflict}`;
+    if (columns.length === this.#columns.size) return `${this.#batchOf(columns)} ${insert} ${conflict}`;
     // An insert checks the constraints of omitted columns before it finds the conflict, so existing rows need an update.
     const matches = `moldau_batch WHERE ${this.#hasSameKey()}`;
     const update =
       changed.length === 0
-        ? `SELECT moldau_row FROM ${this.sql} target, ${matches}`
-        : `UPDATE ${this.sql} target ${set('moldau_batch')} FROM ${matches} RETURNING moldau_row`;
-    if (!mayInsert) return `${batchOf(columns)} ${update}`;
-    return `${batchOf(columns)}, moldau_updated AS (${update})
-      ${insert} WHERE moldau_row NOT IN (TABLE moldau_updated) ${conflict}`;
+        ? `SELECT ${this.#rowNumber} FROM ${this.sql} target, ${matches}`
+        : `UPDATE ${this.sql} target ${set('moldau_batch')} FROM ${matches} RETURNING ${this.#rowNumber}`;
+    if (!mayInsert) return `${this.#batchOf(columns)} ${update}`;
+    return `${this.#batchOf(columns)}, moldau_updated AS (${update})
+      ${insert} WHERE ${this.#rowNumber} NOT IN (TABLE moldau_updated) ${conflict}`;
+  }
+
+  /** Unlike a cast, `json_to_recordset` never truncates a value. JSON columns pass as text, so that a string is parsed. */
+  #batchOf(columns: readonly Column[]): string {
+    const given = columns.map(({ sql, type, valueType }) => `${sql} ${isJson(valueType) ? 'text' : type}`);
+    return `WITH moldau_batch AS (SELECT ${columns.map(({ sql, type }) => `${sql}::${type}`)}, row_number() OVER () AS ${this.#rowNumber}
+      FROM json_to_recordset($1) AS (${given}))`;
   }
 
   #find(columns: readonly Column[]): string {
-    return `${batchOf(columns)} SELECT FROM ${this.sql} target, moldau_batch WHERE ${this.#hasSameKey()}`;
+    return `${this.#batchOf(columns)} SELECT FROM ${this.sql} target, moldau_batch WHERE ${this.#hasSameKey()}`;
   }
 
   #hasSameKey(): string {
@@ -109,11 +121,4 @@ export class Table {
 /** Returns the condition that a trigger or a rule fires in this transaction. `mode` is its `tgenabled` or `ev_enabled`. */
 export function isEnabled(mode: string): string {
   return `${mode}::text IN ('A', CASE current_setting('session_replication_role') WHEN 'replica' THEN 'R' ELSE 'O' END)`;
-}
-
-/** Unlike a cast, `json_to_recordset` never truncates a value. JSON columns pass as text, so that a string is parsed. */
-function batchOf(columns: readonly Column[]): string {
-  const given = columns.map(({ sql, type, valueType }) => `${sql} ${isJson(valueType) ? 'text' : type}`);
-  return `WITH moldau_batch AS (SELECT ${columns.map(({ sql, type }) => `${sql}::${type}`)}, row_number() OVER () AS moldau_row
-    FROM json_to_recordset($1) AS (${given}))`;
 }

@@ -1,6 +1,7 @@
 import { checkOptions } from '@moldau/core';
 import type { Sink } from '../../../contract.ts';
 import { InvalidDataError } from '../../../errors.ts';
+import { statelessSinks } from '../../../sink/stateless-sinks.ts';
 import { codeOf, parseTableName, type Queryable, quoteName } from '../../sql.ts';
 import { advanceOffset, createOffsetsTable, openOffset } from '../offsets.ts';
 import { type TableSinkOptions, writeRows } from '../rows.ts';
@@ -45,7 +46,7 @@ export function postgresSink<Received extends { readonly key: unknown }>(
   const { check, write }: Writer<Received> =
     'handle' in options ? { write: handlerWriter(options) } : tableWriter(options);
   const transactions = new Transactions(options);
-  return {
+  const sink: Required<Sink<Received>> = {
     open: (partition, signal) =>
       transactions.run(async (db) => {
         const ignored = await checkSinkSchema(db, options.pool, 'handle' in options ? undefined : options.table);
@@ -65,6 +66,8 @@ export function postgresSink<Received extends { readonly key: unknown }>(
       }
     },
   };
+  statelessSinks.add(sink);
+  return sink;
 }
 
 function tableWriter<Received extends { readonly key: unknown }>(
