@@ -7,12 +7,14 @@
 //                      the limits of records: record-encoder.ts. Stored positions: positions.ts.
 // sink/                `runSink`: run-sink.ts. Batches, retries, offsets and dead letters: sink-task.ts.
 //                      Truncations and missed tombstones: check-position.ts. Their estimate on Kafka: tombstone-clock.ts.
+//                      The sinks that need no `open` after a rejected batch: stateless-sinks.ts.
 // postgres/            Table names, quoting, and which errors of PostgreSQL are temporary: sql.ts.
 // postgres/source/     pgoutput.ts decodes the replication stream, and record-builder.ts turns changes into records,
 //                      with their keys and values. `sendOutbox`: outbox.ts. The codec `change`: change.ts. Options:
 //                      options.ts. Excluded and generated columns: columns.ts. The forms of `connection`, and its
 //                      settings that `pg` ignores: connection-options.ts. Renamed enum values in keys: key-labels.ts.
-//                      A schema's output without the omitted values: partial-row.ts. Long texts: large-value.ts.
+//                      A schema's output without the omitted values: partial-row.ts, row-transforms.ts. Long texts:
+//                      large-value.ts.
 // postgres/source/io/  Checks of the server, the tables and the slot: catalog.ts. Creating the slot and the
 //                      publication: set-up.ts. What a new slot waits for: slot-creation.ts. Existing rows: snapshot.ts.
 //                      Reading and confirming the slot: change-stream.ts. The connection: connection.ts. Its client of

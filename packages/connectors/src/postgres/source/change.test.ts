@@ -3,6 +3,7 @@ import { type } from 'arktype';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
+import { z as z3 } from 'zod/v3';
 import { change } from './change.ts';
 
 const context = { topic: 'users', part: 'value' as const, headers: [] };
@@ -42,6 +43,11 @@ const Optional = z.object({ id: z.number(), notes: z.string().optional() });
 const isUrgent = ({ notes }: { notes?: string | undefined }) => notes?.includes('URGENT') ?? false;
 const flagged = (row: { id: number; notes?: string | undefined }) => ({ id: row.id, urgent: isUrgent(row) });
 const valibotEntries = { id: v.number(), notes: v.optional(v.string()) };
+/** Without `notes`, it returns the row's own values. */
+const masking = <Row extends { id: number; notes?: string | undefined }>(row: Row) =>
+  isUrgent(row) ? { ...row, id: 0 } : row;
+const ArkRow = type({ id: 'number', 'notes?': 'string' });
+const valibotMasking = v.pipe(v.object(valibotEntries), v.transform(masking));
 
 test.each<[string, StandardSchema]>([
   ['requires it', Optional.required().transform(flagged)],
@@ -59,7 +65,18 @@ test.each<[string, StandardSchema]>([
   ['has another branch', z.union([Optional.required(), z.object({}).transform(() => ({ id: 0 }))])],
   ['is a pipe of valibot', v.pipe(v.object(valibotEntries), v.transform(flagged))],
   ['has a fallback of valibot', v.fallback(v.object({ id: v.number(), notes: v.string() }), { id: 0, notes: '' })],
-  ['is a pipe of ArkType', type({ id: 'number', 'notes?': 'string' }).pipe(flagged)],
+  ['is a pipe of ArkType', ArkRow.pipe(flagged)],
+  ['masks by it', Optional.transform(masking)],
+  ['masks by it in an overwrite', Optional.overwrite(masking)],
+  ['masks by it beforehand', z.preprocess((row) => masking(row as z.infer<typeof Optional>), Optional)],
+  ['masks by it in a codec', z.codec(Optional, Optional, { decode: masking, encode: masking })],
+  ['masks by it in wrappers', z.lazy(() => z.union([z.null(), Optional.transform(masking).readonly()]))],
+  ['masks by it in zod 3', z3.object({ id: z3.number(), notes: z3.string().optional() }).transform(masking)],
+  ['masks by it in valibot', valibotMasking],
+  ['masks by it in wrappers of valibot', v.lazy(() => v.union([v.null(), v.optional(valibotMasking)]))],
+  ['masks by it in ArkType', ArkRow.pipe(masking)],
+  ['masks by it in a union of ArkType', ArkRow.pipe(masking).to(ArkRow).or('null')],
+  ['renames it', Optional.transform(({ id, notes }) => ({ id, text: notes }))],
 ])('a consumer rejects an update that omits a large value if the schema %s', async (_, schema) => {
   const codec = change(schema);
   const update = { op: 'u', after: { id: 1, email: 'a', secret: 'b' }, unchanged: ['notes'] };
@@ -83,6 +100,14 @@ test.each([(row: { notes: string }) => row.notes.length, async (row: { notes: st
 test("a schema that reads the omitted value may pass the row's own values through", async () => {
   expect(await afterOf(Optional.refine(({ id }) => id > 0))).toStrictEqual({ id: 1 });
   expect(await afterOf(Optional.extend({ notes: z.string().default('') }).readonly())).toStrictEqual({ id: 1 });
-  const renaming = Optional.transform(({ id, notes }) => ({ id, text: notes }));
+  const checked = v.pipe(
+    v.object(valibotEntries),
+    v.check(({ id }) => id > 0),
+    v.readonly(),
+  );
+  expect(await afterOf(checked)).toStrictEqual({ id: 1 });
+  expect(await afterOf(ArkRow.onUndeclaredKey('delete').narrow(({ id }) => id > 0))).toStrictEqual({ id: 1 });
+  const validate = ({ id, notes }: z.infer<typeof Optional>) => ({ value: { id, text: notes } });
+  const renaming = { '~standard': { version: 1, validate } } as never;
   expect(await afterOf(renaming)).toStrictEqual({ id: 1, text: undefined });
 });

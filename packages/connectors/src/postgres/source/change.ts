@@ -56,8 +56,10 @@ export type Change<Row, Input = Row> = {
  * Returns the codec of a captured table's values. Wrap it in `nullable`, because a tombstone follows each delete.
  *
  * @param row Validates and transforms `after`. A plain object schema of zod, valibot or ArkType skips the columns in
- *   `unchanged`. Any other schema that reads such a column must accept its absence and return the other columns as they are,
- *   or the record cannot be decoded.
+ *   `unchanged`. Any other schema that reads such a column must accept its absence, return the other columns as they are,
+ *   and not transform the whole row, or the record cannot be decoded. Only the transformations of these three libraries
+ *   are recognized. Other code, such as a refinement that changes the row, can pass on a column that it would have
+ *   changed if it had seen the omitted one.
  */
 export function change<Row = Record<string, unknown>, Input = Row>(
   row?: StandardSchema<Input, Row>,

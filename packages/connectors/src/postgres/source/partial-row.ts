@@ -1,8 +1,10 @@
 // Standard Schema has no partial validation, and a schema may compute anything from the absence of a column. So its output
-// counts only if it has not looked for an omitted column, or if it consists of the row's own values.
+// counts only if it has not looked for an omitted column, or if it consists of the row's own values and no known transformation
+// has chosen them.
 import type { StandardSchema } from '@moldau/client';
 import { andThen, isPromise } from '@moldau/client/internal';
 import { getOrCreate } from '@moldau/core';
+import { transformsRow } from './row-transforms.ts';
 
 type Row = Record<string, unknown>;
 type Result = Awaited<ReturnType<StandardSchema['~standard']['validate']>>;
@@ -15,6 +17,8 @@ const REMEDY =
 export class PartialRows {
   readonly #schema: StandardSchema;
   readonly #narrowed = new Map<string, StandardSchema | undefined>();
+  /** It is found at the first use, when a lazy schema is complete. */
+  #transformsRow: boolean | undefined;
 
   constructor(schema: StandardSchema) {
     this.#schema = schema;
@@ -46,7 +50,9 @@ export class PartialRows {
     const finish = (result: Result): Result => {
       if (result.issues !== undefined) return otherIssues(result, omitted) ?? rejection;
       const output = result.value === probe ? copy : result.value;
-      return isRead ? (ownValues(output, row, omitted) ?? rejection) : { value: output };
+      if (!isRead) return { value: output };
+      this.#transformsRow ??= transformsRow(this.#schema);
+      return (this.#transformsRow ? undefined : ownValues(output, row, omitted)) ?? rejection;
     };
     const fail = (error: unknown): Result => {
       if (isRead) return rejection;
