@@ -69,6 +69,17 @@ test('ACLs are granted, explained, and changed by the command that the explanati
   expect(covering).toHaveLength(3);
 });
 
+test('acls remove rejects the spelling of a prefix that acls grant takes, before it removes anything', async () => {
+  await json('acls grant reader --to User:erin --topic shop* --group billing');
+  const before = await admin.listAcls({ principal: 'User:erin' });
+  for (const rest of ['--group billing', '--prefixed'])
+    expect(await run(`acls remove --principal User:erin --topic shop* ${rest}`)).toMatchObject({
+      code: 64,
+      stderr: expect.stringContaining('--topic shop --prefixed'),
+    });
+  expect((await json('acls remove --principal User:erin')).acls).toHaveLength(before.length);
+});
+
 test('quotas are set in units, listed, and removed', async () => {
   const entity = { user: 'alice', clientId: null };
   const set = await run('quotas set --for-user alice --default-client producer_byte_rate=10MB request_percentage=12.5');

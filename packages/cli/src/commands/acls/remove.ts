@@ -1,3 +1,6 @@
+import type { Admin } from '@moldau/client';
+import { shellWord } from '@moldau/operations/terminal';
+import type { AclFilterWords } from '@moldau/security';
 import { aclCombinations, filterOptions, storedPrincipal } from '../../acls/acl-options.ts';
 import { printAcls } from '../../acls/print-acls.ts';
 import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
@@ -26,8 +29,21 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
     filter.resourceName === undefined ? filter : { pattern: 'literal', ...filter },
   );
   await using cluster = await connectMoldau('moldau acls', args);
+  for (const filter of filters) await checkIsNoPrefix(cluster.admin, filter);
   const removed = await cluster.admin.removeAcls(filters);
   if (removed.length === 0) aclCombinations(args); // stricter parsing reports a mistyped principal
   if (removed.length === 0 && !args.json) process.stderr.write('moldau: no ACL matches; see moldau acls list\n');
   printAcls(removed, args);
+}
+
+/** Throws if a name such as `web*` matches no ACL, but the prefix for which `acls grant` takes it has one. */
+async function checkIsNoPrefix(admin: Admin, filter: AclFilterWords): Promise<void> {
+  const { resourceType, resourceName = '' } = filter;
+  const prefix = /^(.+)\*$/s.exec(resourceName)?.[1];
+  if (prefix === undefined || (await admin.listAcls(filter)).length > 0) return;
+  if ((await admin.listAcls({ ...filter, resourceName: prefix, pattern: 'prefixed' })).length === 0) return;
+  throw new CommandFailure(
+    'usage',
+    `nothing was removed, because --${resourceType} ${shellWord(resourceName)} is an exact name here; for the prefix, write --${resourceType} ${shellWord(prefix)} --prefixed, and remove exact names with a separate command`,
+  );
 }
