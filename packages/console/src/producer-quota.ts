@@ -8,11 +8,20 @@ import { addressOf, CONSOLE_CLIENT, forwardingAs, REQUEST_TIMEOUT_MS } from './f
 import { QuotaExceeded } from './quota-exceeded.ts';
 import { sleepAtMost } from './time-slicer.ts';
 
+/** The bytes that the user may produce in one request without being throttled for so long that the request fails. */
+export function bytesWithinQuota(context: RequestContext): number {
+  return ((quotaOf(context)?.limit ?? Number.POSITIVE_INFINITY) * REQUEST_TIMEOUT_MS) / 2 / 1000;
+}
+
+function quotaOf({ node, user }: RequestContext): ReturnType<typeof appliedQuota> {
+  const payer = payerOf(user.identity.principal, CONSOLE_CLIENT.clientId);
+  return appliedQuota(node.image.quotas, 'producer_byte_rate', payer);
+}
+
 /** Waits until the leaders of the topics no longer throttle the user. Throws QuotaExceeded if that takes too long. */
 export async function waitForProducerQuota(context: RequestContext, topics: readonly string[]): Promise<void> {
-  const { node, user, signal } = context;
-  const payer = payerOf(user.identity.principal, CONSOLE_CLIENT.clientId);
-  if (appliedQuota(node.image.quotas, 'producer_byte_rate', payer) === undefined) return;
+  const { node, signal } = context;
+  if (quotaOf(context) === undefined) return;
   const partitions = topics.flatMap((topic) => node.image.topicNamed(topic)?.partitions ?? []);
   const leaders = new Set(partitions.map(({ leader }) => leader));
   const waits = await Promise.all(Array.from(leaders, (leader) => throttleMsOn(context, leader)));

@@ -269,6 +269,17 @@ test('a user over producer_byte_rate gets 429 with Retry-After, without being ch
   }
 });
 
+test('a redrive under producer_byte_rate sends pages that the quota admits, and can be continued', async () => {
+  for (const name of ['letters', 'retries']) await admin.json('POST topics', { name, partitions: 1 });
+  const lines = Array.from({ length: 200 }, () => JSON.stringify({ value: randomBytes(500).toString('hex') }));
+  await admin.json('POST topics/letters/records', lines.join('\n'));
+  await admin.json('PATCH quotas', { entity: { user: 'porter' }, set: { producer_byte_rate: 2000 } });
+  const permissions = [allow('porter', 'read', 'topic', 'letters'), allow('porter', 'write', 'topic', 'retries')];
+  const porter = await newUser('porter', ...permissions);
+  const page = await porter.json('POST redrive', { topic: 'letters', to: 'retries' });
+  expect(page).toEqual({ topics: [{ topic: 'retries', records: 9 }], failed: 0, next: 'at:0=9' });
+});
+
 test('the brokers have the same counts for a user who may describe no topic', async () => {
   const watcher = await newUser('watcher', allow('watcher', 'describe', 'cluster'));
   expect(await watcher.json('GET brokers')).toEqual(await admin.json('GET brokers'));

@@ -7,7 +7,7 @@ import { fromJson, HttpError, invalidRequest, parseJsonRecord, rowError, toHttpE
 import { topicNamed } from '../cache/visible-cluster.ts';
 import { acquireSlot } from '../concurrency-slots.ts';
 import { REQUEST_TIMEOUT_MS } from '../forwarding.ts';
-import { waitForProducerQuota } from '../producer-quota.ts';
+import { bytesWithinQuota, waitForProducerQuota } from '../producer-quota.ts';
 import { RecordSearch } from '../records/record-search.ts';
 import { readStart } from '../records/search-start.ts';
 import { TopicReader } from '../records/topic-reader.ts';
@@ -131,7 +131,7 @@ async function redrive(context: RequestContext): Promise<Redriven> {
     start,
     partitions: partitionsOf(reader.topic, given, start),
     limit: LIMIT_MAX,
-    lengthMax: REDRIVE_LENGTH_MAX,
+    lengthMax: Math.min(REDRIVE_LENGTH_MAX, bytesWithinQuota(context)),
   };
   const search = await RecordSearch.begin(reader, { ...plan, extent: 'whole' }, node.clock);
   const letters: DeadLetter[] = [];
