@@ -4,7 +4,6 @@ import { pipeline } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { checkRequest, parseHost, SECURITY_HEADERS, tooLarge } from '@moldau/console';
 import { HttpError, type Session, toHttpError } from '@moldau/operations';
-import { readCluster } from '../cluster/cluster-file.ts';
 import { type SecurityStage, securityStage } from '../cluster/security-files.ts';
 import { ClusterFaults } from './cluster-faults.ts';
 import { FaultAuthorizer, type FetchSession, mayCauseFaults } from './fault-authorizer.ts';
@@ -62,7 +61,7 @@ export class ConsoleServer {
     const hasBody = !['GET', 'HEAD'].includes(method);
     if (!hasBody) for (const name of ['content-length', 'transfer-encoding'] as const) delete headers[name];
     const upstream = await this.#node.forward({ ...proxied, ...(hasBody && { body: request }) });
-    if (upstream === undefined) throw this.#noNode();
+    if (upstream === undefined) throw this.#node.noNode();
     const isOfSession = path === SESSION && upstream.statusCode! < 300;
     if (isOfSession && method === 'GET')
       return sendSession(response, upstream.headers, JSON.parse(await text(upstream)));
@@ -74,7 +73,7 @@ export class ConsoleServer {
   async #logIn(request: IncomingMessage, response: ServerResponse, proxied: ProxyRequest): Promise<void> {
     const body = await bodyOf(request, LOGIN_BYTES_MAX);
     const upstream = await this.#node.forward({ ...proxied, body });
-    if (upstream === undefined) throw this.#noNode();
+    if (upstream === undefined) throw this.#node.noNode();
     if (upstream.statusCode !== 200) return relay(upstream, response);
     const session: Session = JSON.parse(await text(upstream));
     const own = upstream.headers['set-cookie']?.[0];
@@ -125,17 +124,6 @@ export class ConsoleServer {
     const body = upstream && (await text(upstream).catch(() => undefined));
     if (body === undefined) return undefined;
     return { status: upstream!.statusCode!, body: body.startsWith('{') ? JSON.parse(body) : {} };
-  }
-
-  #noNode(): HttpError {
-    const id = readCluster(this.#directory).nodes[0]!.id;
-    return new HttpError(
-      503,
-      'NO_NODE',
-      'no node responds',
-      'all nodes are stopped or paused',
-      `start one: moldau node start ${id}`,
-    );
   }
 }
 

@@ -47,7 +47,7 @@ export class FaultAuthorizer {
         'NO_NODE',
         'your permissions cannot be checked',
         'no node responds',
-        'start one with moldau node start',
+        'start one with moldau node start, or if they run, see moldau doctor',
       );
     }
     this.#granted.delete(key);

@@ -38,6 +38,8 @@ export class ServingNode {
   readonly #logins: SharedLogins;
   /** The open read-only requests, with the id of each one's node. */
   readonly #reads = new Map<ClientRequest, number>();
+  /** Why the latest request to a node failed, by its id. */
+  readonly #failures = new Map<number, string>();
   #id: number | undefined;
   #checkTimer: NodeJS.Timeout | undefined;
 
@@ -60,6 +62,20 @@ export class ServingNode {
       const response = await this.#send(node, proxied);
       if (response !== undefined) return response;
     }
+  }
+
+  /** Explains why `forward` has found no node that responds. */
+  noNode(): HttpError {
+    const { nodes } = readCluster(this.#directory);
+    const running = nodes.find((node) => processState(node) === 'running');
+    const [why, remedy] =
+      running === undefined
+        ? ['all nodes are stopped or paused', `start one: moldau node start ${nodes[0]!.id}`]
+        : [
+            `node ${running.id} runs, but the request to it failed: ${this.#failures.get(running.id) ?? 'it timed out'}`,
+            'run moldau doctor',
+          ];
+    return new HttpError(503, 'NO_NODE', 'no node responds', why, remedy);
   }
 
   /** Sends the request to all other running nodes, and returns their responses by node id. */
@@ -121,7 +137,8 @@ export class ServingNode {
       const headers = { ...options.headers, ...(cookie && { cookie: this.#logins.translate(cookie, node.id) }) };
       const request = requestOf(this.#directory, node, { ...options, headers });
       let isSent = false;
-      request.on('response', resolve).on('error', () => {
+      request.on('response', resolve).on('error', (error) => {
+        this.#failures.set(node.id, error.message);
         if (isSent) reject(noResponse(node));
         else resolve(undefined);
       });

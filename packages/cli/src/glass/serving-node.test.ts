@@ -1,0 +1,30 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempDisposableSync, realpathSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { ServingNode } from './serving-node.ts';
+import { SharedLogins } from './shared-logins.ts';
+
+test('a node that runs but cannot be used is not reported as stopped', async () => {
+  using directory = mkdtempDisposableSync(join(realpathSync(tmpdir()), 'serving-node-'));
+  await using port = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
+  await once(port, 'listening');
+  const dir = join(directory.path, 'node-1');
+  const child = spawn(process.execPath, ['-e', 'process.stdin.resume()', `log.dirs=${dir}`]);
+  onTestFinished(() => void child.kill());
+  await once(child, 'spawn');
+  const http = `127.0.0.1:${(port.address() as AddressInfo).port}`;
+  const nodes = [{ id: 1, pid: child.pid, roles: ['broker'], client: http, peer: http, http, dir }];
+  writeFileSync(join(directory.path, 'cluster.json'), JSON.stringify({ clusterId: 'cluster', nodes }));
+  const serving = new ServingNode(directory.path, () => [], new SharedLogins());
+  const request = { method: 'GET', path: '/', headers: {}, signal: new AbortController().signal };
+  expect(await serving.forward(request)).toBeUndefined();
+  expect(serving.noNode().failure.why).toMatch(/^node 1 runs, but the request to it failed: .*(?:hang up|ECONNRESET)/);
+  child.kill();
+  await once(child, 'exit');
+  serving.checkReads();
+  expect(serving.noNode().failure.why).toBe('all nodes are stopped or paused');
+});
