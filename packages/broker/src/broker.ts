@@ -10,7 +10,7 @@ import type {
   TopicId,
   Uuid,
 } from '@moldau/core';
-import { DeadlineScheduler } from '@moldau/core';
+import { DeadlineScheduler, staticLists } from '@moldau/core';
 import {
   type ClusterImage,
   type ImageDelta,
@@ -304,6 +304,7 @@ export class Broker implements ApiBroker {
       logger,
       heartbeatMs: configuration['broker.heartbeat.interval.ms'],
       sessionTimeoutMs: configuration['broker.session.timeout.ms'],
+      staticLists: staticLists(configuration),
       replicas,
       directories: directories && new DirectoryReport({ directories, replicas, clock, logger, timeoutMs }),
       stalls: directories && new StalledDirectories(this, directories),

@@ -164,7 +164,7 @@ export class QuorumController {
 
     const operations = { ...this.nodes.operatorHandlers, ...balancerHandlers(this.balancer, image) };
     this.#handlers = {
-      ...clusterHandlers(image, options, gates, this.voters),
+      ...clusterHandlers(image, options, gates, this.voters, this.#sessions),
       ...voterHandlers(image, options, gates, this.voters),
       ...topicHandlers(image, options, gates, partitions),
       ...partitionHandlers(image, partitions),
@@ -250,13 +250,19 @@ export class QuorumController {
 }
 
 /** The handlers that do not involve partitions: bootstrap, features, configs, ACLs, quotas and credentials. */
-function clusterHandlers(image: ClusterImage, options: ControllerOptions, gates: FeatureGates, voters: VoterControl) {
+function clusterHandlers(
+  image: ClusterImage,
+  options: ControllerOptions,
+  gates: FeatureGates,
+  voters: VoterControl,
+  sessions: BrokerSessions,
+) {
   const { configuration, random, firstUsers, founding } = options;
   const security = gates[SECURITY_VERSION];
   const acls = new AclControl(image, configuration, random, security);
   const firstRecords = () => [...bootstrapRecords(configuration, firstUsers, founding), ...voters.foundingRecords()];
   const tiered = new TieredTopics(image, configuration, random, gates[REMOTE_STORAGE_VERSION]);
-  const configs = new ConfigurationControl(image, configuration, gates, tiered);
+  const configs = new ConfigurationControl(image, configuration, gates, tiered, sessions);
   return {
     activate: () => {
       const recovery = recoveryOutcome(image, options.recovery);

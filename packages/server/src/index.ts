@@ -18,7 +18,7 @@
 // metrics/            Names and help texts: table/. Values: broker-families.ts, quorum-families.ts, and
 //                     cluster-families.ts for lag.
 // diagnostics/        A node's report for `moldau doctor`: node-diagnostics.ts. Secrets in support bundles:
-//                     without-secrets.ts.
+//                     without-secrets.ts. The settings that nodes must agree on: security-digests.ts.
 // stats/              The stats of all nodes, for the console and the metrics: cluster-stats.ts.
 // watch/              The live state of replicas, for the console: watch-service.ts.
 // authentication/     SASL on gRPC (grpc-authenticator.ts) and logins on the HTTP port (http-authenticator.ts).

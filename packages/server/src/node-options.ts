@@ -69,6 +69,8 @@ export interface NodeOptions {
   readonly signal?: AbortSignal | undefined;
   /** The keystores and truststores of its listeners. A node without security has none. */
   readonly keys?: NodeKeys | undefined;
+  /** Knows the names of the PLAIN users of each listener. */
+  readonly authentication?: { plainUsers(listener: string): readonly string[] } | undefined;
   /** Returns the process's part of a support bundle. A simulated node has none. */
   readonly processDetails?: (() => Promise<ProcessDetails>) | undefined;
   /**

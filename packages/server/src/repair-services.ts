@@ -30,7 +30,7 @@ export interface RepairedNode extends Pick<DiagnosedNode, 'quorum' | 'image' | '
 /** The services of `moldau doctor` and `moldau quorum recover`, which must work without a quorum. */
 export function repairServices(
   node: RepairedNode,
-  { configuration, restart, processDetails, keys }: NodeOptions,
+  { configuration, restart, processDetails, keys, authentication }: NodeOptions,
   ports: Ports,
 ): RepairServices {
   const shared = { ...node, logEndImage: new LogEndImage(node.log, node.snapshots) };
@@ -42,7 +42,7 @@ export function repairServices(
   const disk: DiagnosedNode['disk'] = () => new Promise((resolve) => node.stats.disk(resolve));
   const { stoppedParts } = ports;
   const diagnostics = new NodeDiagnostics(
-    { ...shared, configuration, disk, processDetails, stoppedParts, keys },
+    { ...shared, configuration, disk, processDetails, stoppedParts, keys, authentication },
     ports,
   );
   const settingsCheck = settingsCheckService({ nodeId: configuration['node.id'] as number, image: node.image, keys });

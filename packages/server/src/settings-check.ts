@@ -15,6 +15,8 @@ export type DynamicSetting = (name: string) => string | undefined;
 /** The keystores and truststores of a node's listeners. */
 export interface NodeKeys {
   certificates(): CertificateReport[];
+  /** The certificates that the listener trusts, as text. */
+  authorities(listener: string): string[];
   /** Whether the dynamic setting belongs to a listener that uses TLS. */
   uses(name: string): boolean;
   /** Why the listeners to which the `changed` settings belong cannot switch to `dynamic`, or undefined if they can. */

@@ -80,6 +80,8 @@ export interface LifecycleOptions {
   readonly logger: Logger;
   readonly heartbeatMs: number;
   readonly sessionTimeoutMs: number;
+  /** The list settings in this node's file, from which the controller starts when a client appends to one. */
+  readonly staticLists?: Map<string, string>;
   readonly replicas: LifecycleReplicas;
   /** Undefined if the broker has only one log directory. */
   readonly directories?: DirectoryReport | undefined;
@@ -282,7 +284,7 @@ export class BrokerLifecycle {
   }
 
   #heartbeat(): HeartbeatRequest {
-    const { identity, replicas, appliedMetadata } = this.#options;
+    const { identity, replicas, appliedMetadata, staticLists } = this.#options;
     const positions = this.#duePositions();
     if (positions.length > 0) this.#positionsWanted = undefined;
     const sizes = this.#sizes;
@@ -298,6 +300,7 @@ export class BrokerLifecycle {
       wantRelieved: replicas.isFlushStalled(),
       hasStalledDisk: replicas.stallTimes().flushRunningMs > STALL_MS,
       positions,
+      ...(staticLists && { staticLists }),
       ...(sizes && { sizes }),
       ...this.#options.directories?.heartbeat(this.#state !== 'active' && this.#state !== 'leaving'),
     });

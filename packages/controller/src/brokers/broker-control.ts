@@ -60,6 +60,7 @@ export class BrokerControl {
 
     const applied = request.metadataOffset as Offset;
     this.#sessions.heartbeat(broker.id, broker.epoch, request.stream, applied, now);
+    this.#sessions.recordStaticLists(broker.id, request.staticLists);
     if (request.handoversProgress) this.#partitions.handovers.progressed(broker.id, now);
     // An older broker reports a stall only by its request to be relieved.
     const isOnlyStalled = this.#sessions.recordStall(broker.id, request.hasStalledDisk || request.wantRelieved);

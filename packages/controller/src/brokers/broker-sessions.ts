@@ -14,6 +14,8 @@ interface Session {
   unreachableMs: number;
   /** Whether the broker's last heartbeat has reported a stalled disk. */
   hasStall: boolean;
+  /** The list settings in the broker's file. They are unknown until its first heartbeat. */
+  staticLists?: ReadonlyMap<string, string>;
 }
 
 /** Once one broker has sent a heartbeat to a new controller, the others have this long to send theirs. */
@@ -93,6 +95,15 @@ export class BrokerSessions {
   recordStall(id: NodeId, hasStall: boolean): boolean {
     this.#sessions.get(id)!.hasStall = hasStall;
     return hasStall && this.#sessions.entries().every(([other, session]) => other === id || !session.hasStall);
+  }
+
+  recordStaticLists(id: NodeId, lists: ReadonlyMap<string, string>): void {
+    this.#sessions.get(id)!.staticLists = lists;
+  }
+
+  /** The list settings in the file of each broker with a session, or undefined if it has not sent a heartbeat yet. */
+  staticLists(): Map<NodeId, ReadonlyMap<string, string> | undefined> {
+    return new Map(this.#sessions.entries().map(([id, session]) => [id, session.staticLists]));
   }
 
   /** Called when a heartbeat stream breaks. Its broker has `NEW_STREAM_MS` to open a new one, unless it already has. */

@@ -214,3 +214,41 @@ test('a new topic stores its keywords as earlier versions spell them', () => {
   cluster.call('createTopics', { topics, timeoutMs: 1000, validateOnly: false });
   expect(cluster.image.configs.of(ResourceType.TOPIC, 'web').get('cleanup.policy')).toBe('compact');
 });
+
+const [APPEND, SUBTRACT] = [2, 3];
+
+/** Returns the new value of the list, or the error message. */
+function change(cluster: ControllerHarness, scope: string, name: string, configOperation: number, value: string) {
+  const resources = [
+    { resourceType: ResourceType.BROKER, resourceName: scope, configs: [{ name, configOperation, value }] },
+  ];
+  const [result] = cluster.call('incrementalAlterConfigs', { resources, validateOnly: false }).responses;
+  return result!.errorMessage ?? cluster.image.configs.of(ResourceType.BROKER, scope).get(name);
+}
+
+function withFiles(name: string, ...values: string[]): ControllerHarness {
+  const cluster = new ControllerHarness({ 'node.id': 9 });
+  cluster.startAll(1, 2, 3);
+  for (const [at, value] of values.entries()) cluster.heartbeat(at + 1, { staticLists: new Map([[name, value]]) });
+  return cluster;
+}
+
+test("the first change of a role keeps the roles in the brokers' files, and fails if the files differ", () => {
+  const roles = 'role.members';
+  expect(change(withFiles(roles, 'a:x,b:y', 'b:y,a:x'), '', roles, APPEND, 'c:z')).toBe('a:x,b:y,c:z');
+  expect(change(withFiles(roles, 'a:x,b:y'), '', roles, SUBTRACT, 'a:x')).toBe('b:y');
+  const split = withFiles(roles, 'a:x', 'b:y');
+  expect(change(split, '', roles, APPEND, 'c:z')).toContain('the files of nodes 1, 2 do not agree');
+  change(split, '', roles, 0, 'a:x');
+  expect(change(split, '', roles, APPEND, 'c:z')).toBe('a:x,c:z');
+});
+
+test("appending for one broker starts from the cluster's value, or else from that broker's file", () => {
+  const name = 'max.connections.per.ip.overrides';
+  const cluster = withFiles(name, 'a:0', 'b:0');
+  expect(change(cluster, '2', name, APPEND, 'c:1')).toBe('b:0,c:1');
+  cluster.kill(1);
+  expect(change(cluster, '1', name, APPEND, 'c:1')).toContain('node 1 has not reported');
+  change(cluster, '', name, 0, 'd:0');
+  expect(change(cluster, '3', name, APPEND, 'c:1')).toBe('d:0,c:1');
+});

@@ -14,6 +14,7 @@ import {
   reasonUnsafeToIgnore,
   SCHEMAS_TOPIC,
   type Setting,
+  STATIC_LISTS,
   topicSettings,
   unknownSetting,
   withExactKeywords,
@@ -38,6 +39,7 @@ import {
   topicNameError,
   unknownLogDir,
 } from '@moldau/metadata';
+import type { BrokerSessions } from '../brokers/broker-sessions.ts';
 import { type Decision, respond } from '../decision.ts';
 import { type ApiError, apiError } from '../partitions/assignments.ts';
 import { MIN_ISR, minIsrChange } from '../partitions/min-isr-change.ts';
@@ -45,6 +47,7 @@ import type { TieredTopics } from '../remote/tiered-topics.ts';
 import { loggerChanges, storedType } from './broker-loggers.ts';
 import { CompactionLags } from './compaction-lags.ts';
 import type { FeatureGate, FeatureGates } from './feature-gate.ts';
+import { inheritedList } from './inherited-list.ts';
 
 type Incremental = RequestOf<'incrementalAlterConfigs'>;
 type Result = ResponseInputOf<'incrementalAlterConfigs'>['responses'][number];
@@ -61,8 +64,16 @@ export class ConfigurationControl {
   readonly #operations: FeatureGate;
   readonly #shares: FeatureGate;
   readonly #tiered: TieredTopics;
+  readonly #sessions: BrokerSessions;
 
-  constructor(image: ClusterImage, configuration: Configuration, gates: FeatureGates, tiered: TieredTopics) {
+  constructor(
+    image: ClusterImage,
+    configuration: Configuration,
+    gates: FeatureGates,
+    tiered: TieredTopics,
+    sessions: BrokerSessions,
+  ) {
+    this.#sessions = sessions;
     this.#operations = gates[OPERATIONS_VERSION];
     this.#shares = gates[SHARE_STATE_VERSION];
     this.#tiered = tiered;
@@ -262,13 +273,23 @@ export class ConfigurationControl {
       );
     if (setting.type !== 'list')
       return apiError(Errors.INVALID_CONFIG, `${name}: append and subtract apply only to list settings`);
-    const current = listOf(
-      this.#image.configs.of(resource.type, resource.name).get(name) ?? this.#default(name, setting),
-    );
+    const before =
+      this.#image.configs.of(resource.type, resource.name).get(name) ?? this.#inherited(resource, name, setting);
+    if (typeof before !== 'string') return before;
+    const current = listOf(before);
     const given = listOf(withExactKeywords(setting, value));
     const rest = current.filter((item) => !given.includes(item));
     if (operation === Operation.SUBTRACT) return rest.join(',');
     return [...current, ...given.filter((item) => !current.includes(item))].join(',');
+  }
+
+  /** The value of a list setting for a resource that does not override it. */
+  #inherited(resource: ConfigResource, name: string, setting: Setting): string | ApiError {
+    if (resource.type !== ResourceType.BROKER || !STATIC_LISTS.includes(name)) return this.#default(name, setting);
+    const inherited =
+      this.#image.configs.of(ResourceType.BROKER, '').get(name) ??
+      inheritedList(resource.name, name, this.#configuration, this.#sessions.staticLists());
+    return inherited ?? formatSetting(setting, setting.default) ?? '';
   }
 
   #default(name: string, setting: Setting): string {

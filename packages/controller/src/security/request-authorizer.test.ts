@@ -76,12 +76,24 @@ test('the controller authorizes each item by principal and roles, and exempts in
 
 test('a controller without an authorizer uses that of the broker (W12)', () => {
   start(false);
-  const authorizer = { superUsers: ['User:root'], allowIfNoAcl: false };
+  const authorizer = { superUsers: ['User:root'], allowIfNoAcl: false, staticRoleMembers: [] };
   expect([create(['a']), create(['a'], { authorizer }), create(['a'], { authorizer, ...ROOT })]).toEqual([
     [TRIED],
     [TOPIC_AUTHORIZATION_FAILED],
     [TRIED],
   ]);
+});
+
+test("the roles in the broker's file count until the cluster has its own value", () => {
+  const authorizer = { superUsers: [], allowIfNoAcl: false, staticRoleMembers: ['ops:alice', 'contractors:bob'] };
+  allow(CREATE, TOPIC, 'ours', 'Role:ops');
+  allow(CREATE, TOPIC, 'open', 'User:*');
+  const denied = { operation: CREATE, resourceType: TOPIC, resourceName: 'open', host: '*', permissionType: 2 };
+  send('createAcls', { creations: [{ ...denied, principal: 'Role:contractors' }] }, ROOT);
+  const bob = { authorizer, principal: 'User:bob' };
+  expect([create(['ours'], { authorizer }), create(['open'], bob)]).toEqual([[TRIED], [TOPIC_AUTHORIZATION_FAILED]]);
+  expect(setForAll({ 'role.members': '' }, ROOT)).toBe(NONE);
+  expect([create(['ours'], { authorizer }), create(['open'], bob)]).toEqual([[TOPIC_AUTHORIZATION_FAILED], [TRIED]]);
 });
 
 test('changing role.members needs Alter on the cluster, even by omission from AlterConfigs', () => {

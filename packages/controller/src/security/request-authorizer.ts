@@ -63,9 +63,15 @@ export class RequestAuthorizer {
 
   /**
    * A controller without a configured authorizer uses the forwarding broker's, so that ACLs cannot be bypassed (W12).
+   * The roles in the broker's file apply beside those in the controller's, so that a deny ACL on either holds.
    */
   #accessFor({ brokersAuthorizer }: Requester): Access {
-    if (this.#access.isOn || brokersAuthorizer === undefined) return this.#access;
-    return new Access(this.#access.audit, imageAuthorizer(this.#image, this.#configuration, brokersAuthorizer));
+    if (brokersAuthorizer === undefined) return this.#access;
+    if (this.#access.isOn && brokersAuthorizer.staticRoleMembers.length === 0) return this.#access;
+    const options = {
+      ...(this.#access.authorizer?.options ?? brokersAuthorizer),
+      staticRoleMembers: [...new Set([...this.#configuration['role.members'], ...brokersAuthorizer.staticRoleMembers])],
+    };
+    return new Access(this.#access.audit, imageAuthorizer(this.#image, this.#configuration, options));
   }
 }

@@ -60,6 +60,7 @@ export {
 export { MINUTE, MiB, SECOND, type Setting, type Settings, type SettingValue, UNBOUNDED } from './setting.ts';
 export { ownNameOf } from './setting-names.ts';
 export { DEAD_LETTER_TOPIC_CONFIGS, SHARE_DELAY_MS_MAX } from './share-settings.ts';
+export { STATIC_LISTS, staticLists } from './static-lists.ts';
 export { jaasFileIn, systemProperties } from './system-properties.ts';
 export { commonTlsSettings } from './tls-settings.ts';
 export { TLS_VERSIONS, type TlsVersion, tlsVersionsOf } from './tls-versions.ts';

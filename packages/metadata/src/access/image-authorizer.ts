@@ -9,6 +9,7 @@ function authorizerOptions(configuration: Configuration): AuthorizerOptions | un
   return {
     superUsers: configuration['super.users'].split(';').flatMap((principal) => principal.trim() || []),
     allowIfNoAcl: configuration['allow.everyone.if.no.acl.found'],
+    staticRoleMembers: configuration['role.members'],
   };
 }
 
@@ -19,9 +20,10 @@ export function imageAuthorizer(
   options = authorizerOptions(configuration),
 ): Authorizer | undefined {
   if (options === undefined) return undefined;
+  const withRoles = { ...configuration, 'role.members': options.staticRoleMembers };
   return new Authorizer(options, {
     revision: () => image.endOffset,
     acls: () => image.acls,
-    roleMembers: () => nodeSetting(image.configs, configuration, 'role.members'),
+    roleMembers: () => nodeSetting(image.configs, withRoles, 'role.members'),
   });
 }

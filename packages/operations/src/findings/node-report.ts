@@ -82,6 +82,8 @@ export interface NodeReport {
   readonly rivals?: readonly Rival[];
   /** An older version omits the list. */
   readonly certificates?: readonly CertificateReport[];
+  /** A digest of each security setting that it applies, by the setting's description. An older version omits them. */
+  readonly securityDigests?: Readonly<Record<string, string>>;
   readonly details?: NodeDetails;
   readonly image?: ShownImage;
 }

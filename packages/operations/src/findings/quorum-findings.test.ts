@@ -123,3 +123,14 @@ test('a corrupt only copy is a problem', () => {
     only('problems', 'offset 0 of prices-3 is corrupt on broker 2'),
   );
 });
+
+test('a security setting that differs among the nodes that apply it is a problem', () => {
+  const having = (id: number, securityDigests: Record<string, string>) => node(id, {}, { securityDigests });
+  expect(find(having(1, { 'super.users': 'a' }), having(2, {}), node(3))).toEqual(only('problems'));
+  expect(find(...['a', 'b', 'a'].map((digest, at) => having(at + 1, { 'super.users': digest })))).toEqual(
+    only('problems', 'super.users differs between nodes 1, 3 and node 2'),
+  );
+  expect(find(having(1, { 'audit.log': 'a' }), having(2, { 'audit.log': 'b' }), node(3))).toEqual(
+    only('warnings', 'audit.log differs'),
+  );
+});

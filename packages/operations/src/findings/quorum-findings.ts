@@ -16,6 +16,8 @@ interface Member extends messages.peer.DiscoverResponse {
 }
 
 const RECOVERY_SHOWN_MS = 7 * 86_400_000;
+/** These concern only a node's own HTTP port, peer port or log, so a difference may be intended. */
+const MAY_DIFFER = new Set(['audit.log', 'console.access', 'console.read.only', 'http.open.pages', 'peer.principals']);
 
 /** Compares the nodes' views of the metadata quorum. `stalled` is a leader that was seen to commit nothing. */
 export function quorumFindings(survey: Survey, stalled: number | undefined, now: Date): Findings {
@@ -38,12 +40,14 @@ export function quorumFindings(survey: Survey, stalled: number | undefined, now:
       ...deletedKeys(own),
       ...corruptReplicas(own),
       ...stoppedParts(own),
+      ...differingSettings(own, (name) => !MAY_DIFFER.has(name)),
     ],
     warnings: [
       ...spareVoters(own, older),
       ...joinFindings(survey),
       ...recoveries(own, now),
       ...ignoredSettings(own),
+      ...differingSettings(own, (name) => MAY_DIFFER.has(name)),
       ...reloadFindings(survey),
     ],
   };
@@ -108,6 +112,21 @@ function ignoredSettings(members: readonly Member[]): string[] {
     Map.groupBy(all, ({ text }) => text),
     ([text, its]) => `on ${namedNodes(its.map(({ nodeId }) => nodeId))}, ${text}`,
   );
+}
+
+/** Finds the security settings that do not have the same value on all nodes that apply them. */
+function differingSettings(members: readonly Member[], isWanted: (name: string) => boolean): string[] {
+  const all = members
+    .toSorted((one, other) => one.nodeId - other.nodeId)
+    .flatMap(({ nodeId, report }) =>
+      Object.entries(report?.securityDigests ?? {}).map(([name, digest]) => ({ nodeId, name, digest })),
+    );
+  return [...Map.groupBy(all, ({ name }) => name)].flatMap(([name, its]) => {
+    const groups = [...Map.groupBy(its, ({ digest }) => digest).values()];
+    if (groups.length < 2 || !isWanted(name)) return [];
+    const nodes = groups.map((group) => namedNodes(group.map(({ nodeId }) => nodeId))).join(' and ');
+    return `${name} differs between ${nodes}, so the result of a request depends on the node that handles it: give them the same value, and restart those that you change`;
+  });
 }
 
 function deletedKeys(members: readonly Member[]): string[] {

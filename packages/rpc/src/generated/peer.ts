@@ -416,6 +416,8 @@ export interface HeartbeatRequest {
   handoversProgress: boolean;
   /** a call to one of its disks, or a wait for space, has lasted for 10 s */
   hasStalledDisk: boolean;
+  /** the list settings in its file that can change at run time, such as role.members */
+  staticLists: Map<string, string>;
 }
 export const HeartbeatRequest = message<HeartbeatRequest>('HeartbeatRequest', [
   [1, 'brokerId', 'int32'],
@@ -431,6 +433,7 @@ export const HeartbeatRequest = message<HeartbeatRequest>('HeartbeatRequest', [
   [11, 'wantLogDirs', 'bool'],
   [12, 'handoversProgress', 'bool'],
   [13, 'hasStalledDisk', 'bool'],
+  [14, 'staticLists', 'string', 'map'],
 ]);
 
 export interface HeartbeatResponse {
@@ -581,10 +584,13 @@ export const AssignNodeIdResponse = message<AssignNodeIdResponse>('AssignNodeIdR
 export interface BrokerAuthorizer {
   superUsers: string[];
   allowIfNoAcl: boolean;
+  /** role.members in the broker's file, which every controller applies too */
+  staticRoleMembers: string[];
 }
 export const BrokerAuthorizer = message<BrokerAuthorizer>('BrokerAuthorizer', [
   [1, 'superUsers', 'string', 'repeated'],
   [2, 'allowIfNoAcl', 'bool'],
+  [3, 'staticRoleMembers', 'string', 'repeated'],
 ]);
 
 export interface ForwardRequest {

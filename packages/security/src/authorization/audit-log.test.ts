@@ -14,7 +14,7 @@ function audited(level: AuditLevel) {
   const entry = { resourceType: 2, resourceName: 'web', patternType: 3, principal: 'User:bob', host: '*' };
   acls.add('1' as Uuid, { ...entry, operation: Operation.READ, permissionType: 3 });
   const source = { revision: () => 0, acls: () => acls, roleMembers: () => [] };
-  const authorizer = new Authorizer({ superUsers: [], allowIfNoAcl: false }, source);
+  const authorizer = new Authorizer({ superUsers: [], allowIfNoAcl: false, staticRoleMembers: [] }, source);
   const bob = authorizer.permissionsOf({ principal: 'User:bob', roles: [] }, '10.0.0.7:5000');
   const decide = (operation: number, name = 'web') =>
     audit.decision(bob, 'Produce', operation, AclResource.TOPIC, name);

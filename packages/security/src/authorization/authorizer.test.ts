@@ -22,7 +22,7 @@ const usual: AclEntry = {
 function cluster(entries: Partial<AclEntry>[], options: Partial<AuthorizerOptions> = {}) {
   const state = { acls: new AclIndex(), members: [] as string[], revision: 0 };
   const source = { revision: () => state.revision, acls: () => state.acls, roleMembers: () => state.members };
-  const authorizer = new Authorizer({ superUsers: [], allowIfNoAcl: false, ...options }, source);
+  const authorizer = new Authorizer({ superUsers: [], allowIfNoAcl: false, staticRoleMembers: [], ...options }, source);
   const add = (entry: Partial<AclEntry>) => {
     const id = String(++state.revision) as Uuid;
     state.acls.add(id, { ...usual, ...entry });

@@ -9,6 +9,8 @@ export interface AuthorizerOptions {
   readonly superUsers: readonly string[];
   /** The value of allow.everyone.if.no.acl.found. */
   readonly allowIfNoAcl: boolean;
+  /** The value of role.members in the node's file, which a broker forwards with each request to the controller. */
+  readonly staticRoleMembers: readonly string[];
 }
 
 /** The ACLs and role assignments of the cluster, which may change at any time. */

@@ -14,11 +14,13 @@ import { type messages, methods, serveUnary } from '@moldau/rpc';
 import { type Access, AclResource, CLUSTER_NAME, Operation } from '@moldau/security';
 import type { Log } from '@moldau/storage';
 import { nodeListeners } from '../listeners.ts';
+import type { NodeOptions } from '../node-options.ts';
 import { type CallPorts, callPeer } from '../peer-call.ts';
 import type { DrillIsolation } from '../recovery/drill-isolation.ts';
 import { knownNodes, type LogEndImage } from '../recovery/log-contents.ts';
 import type { NodeKeys } from '../settings-check.ts';
 import { ignoredSettings } from './ignored-settings.ts';
+import { securityDigests } from './security-digests.ts';
 import { surveyNodes } from './survey-nodes.ts';
 import { shownImage, shownSettings } from './without-secrets.ts';
 
@@ -34,7 +36,8 @@ export interface DiagnosedNode {
   readonly partitionLogs: () => Iterable<Log>;
   readonly stoppedReason: string | undefined;
   readonly stoppedParts: Pick<StoppedParts, 'list'>;
-  readonly keys: Pick<NodeKeys, 'certificates'> | undefined;
+  readonly keys: Pick<NodeKeys, 'certificates' | 'authorities'> | undefined;
+  readonly authentication: NodeOptions['authentication'];
   readonly disk: () => Promise<DiskSpace | undefined>;
   readonly processDetails: (() => Promise<ProcessDetails>) | undefined;
 }
@@ -111,6 +114,10 @@ export class NodeDiagnostics {
       rivals: this.#rivals(),
       recovery: image.recovery ?? null,
       ignoredSettings: ignoredSettings(image, configuration),
+      securityDigests: securityDigests(image, configuration, (listener) => ({
+        plainUsers: this.#node.authentication?.plainUsers(listener),
+        authorities: this.#node.keys?.authorities(listener),
+      })),
       withDeletedKeys: [...this.#node.partitionLogs()]
         .filter(({ cleaned }) => cleaned.mayHaveDeletedKeys)
         .map(({ topicName, partition }) => `${topicName}-${partition}`),

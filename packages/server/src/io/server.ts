@@ -237,7 +237,7 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
     peerServer.serve(services);
     transport.serveInProcess(`${listeners.advertisedPeer.host}:${peers.port}`, services);
   };
-  const cluster = { ...addresses(configuration, listeners, peers, clients), keys: security.keys };
+  const cluster = { ...addresses(configuration, listeners, peers, clients), keys: security.keys, authentication };
   const founding = { ownSeeds, resolveSeed, serveWhileFounding: servePeers, signal: options.signal, restart };
   const local = ofProcess(options, metrics, shares, clients, { directory, logDirs }, () => running?.node);
   const firstUsers = initialUsers(configuration, ports);

@@ -68,6 +68,11 @@ export class NodeAuthentication {
     return this.#open.get(listener);
   }
 
+  /** The names of the PLAIN users that the listener has read from its JAAS configuration. */
+  plainUsers(listener: string): string[] {
+    return [...(this.#settings.get(listener)?.listed.keys() ?? [])];
+  }
+
   /** Like `at`, for the gRPC connections of the listener. */
   grpcAt(listener: string): PortGuard | undefined {
     const authenticator = this.at(listener);

@@ -104,6 +104,11 @@ export class SecuredPorts implements NodeKeys {
     }));
   }
 
+  authorities(listener: string): string[] {
+    const trusted = String(this.#tls.get(listener)?.keys.context.options.ca ?? '');
+    return trusted.match(/-----BEGIN[^-]+-----[^-]+/g) ?? [];
+  }
+
   uses(name: string): boolean {
     return this.#tls.values().some(({ keys }) => keys.uses(name));
   }
