@@ -5,11 +5,13 @@ const SCHEDULES_MAX = 1000;
 
 /** Jobs often share a schedule, and a time zone makes each computation slow. */
 const schedules = new Map<string, Schedule>();
+/** Each has much native memory, which the garbage collector does not count. The names are finite, apart from their case. */
+const zones = new Map<string, Intl.DateTimeFormat>();
 
 /** Returns the first time of the schedule after `after`, if it has one. Throws INVALID_CONFIG for an invalid schedule. */
 export function nextCronTime(expression: string, timeZone: string, after: number): number | undefined {
-  if (schedules.size >= SCHEDULES_MAX) schedules.clear();
   const key = JSON.stringify([expression, timeZone]);
+  if (schedules.size >= SCHEDULES_MAX && !schedules.has(key)) schedules.delete(schedules.keys().next().value!);
   return getOrCreate(schedules, key, () => new Schedule(expression, timeZone)).next(after);
 }
 
@@ -23,7 +25,8 @@ class Schedule {
 
   constructor(expression: string, timeZone: string) {
     try {
-      this.#zone = new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' });
+      const create = () => new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' });
+      this.#zone = getOrCreate(zones, timeZone.toLowerCase(), create);
     } catch {
       throw invalidConfig(`the time zone ${JSON.stringify(timeZone)} is unknown`, "use a name such as 'Europe/Prague'");
     }

@@ -1,5 +1,5 @@
 import { json, topic } from '@moldau/client';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { type ScheduledJob, scheduler, testDriver } from '../index.ts';
 import { nextCronTime } from './cron.ts';
 
@@ -189,4 +189,12 @@ test("the driver's clock may start near 0, but not at a time in another unit", a
   await jobs.schedule(driver.producer, { id: 'delay', delayMs: HOUR, record: { topic: mail, value: '' } });
   await driver.advanceTime(HOUR);
   expect(driver.read(mail).map(({ timestamp }) => timestamp)).toEqual([HOUR, HOUR]);
+});
+
+test('the schedules of a time zone share its formatter, which needs much memory', () => {
+  const created = vi.spyOn(Intl, 'DateTimeFormat');
+  onTestFinished(() => created.mockRestore());
+  for (let minute = 0; minute < 60; minute++)
+    expect(nextCronTime(`${minute} 12 * * *`, 'Africa/Lagos', NOW)).toBe(NOW + 11 * HOUR + minute * 60_000);
+  expect(created).toHaveBeenCalledTimes(1);
 });
