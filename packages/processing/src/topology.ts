@@ -77,7 +77,7 @@ export class Topology extends EventEmitter<TopologyEvents> {
    * Deletes the state and the offsets, so that the next run processes its inputs again. The output topics keep their
    * records. Each process discards its local state by itself. A scheduler loses all its jobs. The topic of a removed
    * step is deleted only if it has the settings with which a run creates it. If an input has gained partitions,
-   * `NAME.tasks` is created again with the former number of tasks, so that all records of a key reach the same one.
+   * `NAME.tasks` remains with the former number of tasks, so that all records of a key reach the same one.
    *
    * @returns The names of the deleted topics, without `NAME.moldau-status`.
    * @throws NON_EMPTY_GROUP if a process still runs the topology.

@@ -221,10 +221,12 @@ test.each([
   await runUntil(1);
   await admin.createPartitions(input, 4);
   await sendNow(keys.map((key) => ({ topic: input, key, value: '2' })));
-  await app.reset(on);
+  // A reset that deleted the tasks topic would lose the layout if it were killed then.
+  expect(await app.reset(on)).toEqual([`${name}.all.changelog`]);
   await app.reset(on);
   await runUntil(3);
-  await app.reset(on);
+  await admin.createPartitions(`${name}.tasks`, 8);
+  expect(await app.reset(on)).toContain(`${name}.tasks`);
   await runUntil(5);
   expect(new Set(await values(out))).toEqual(new Set(['1', '12']));
   await admin.deleteTopics([input]);

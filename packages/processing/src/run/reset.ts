@@ -26,11 +26,15 @@ export async function resetTopology(client: LibraryClient, plan: Plan): Promise<
     client.ports.warn?.(
       `the reset of '${plan.name}' keeps its ${layout.tasks} tasks, because the older records of ${layout.grown.map(([topic]) => topic).join(', ')} lie in fewer partitions; if those records are gone, delete ${plan.tasksTopic} to get a task for each partition`,
     );
+  if (layout?.keepsTopic === false)
+    client.ports.warn?.(
+      `the reset of '${plan.name}' replaces ${plan.tasksTopic}, which no run could use; if it is interrupted and that topic is missing, create it with ${layout.tasks} partitions and cleanup.policy=compact`,
+    );
   await deleteStatusTopic(client, plan.name);
   const others = [...used, ...former].filter((name) => name !== plan.tasksTopic);
   const deleted: string[] = [];
   // The tasks topic goes last, so that a run detects a reset that was interrupted.
-  for (const names of [others, [plan.tasksTopic]]) {
+  for (const names of layout?.keepsTopic ? [others] : [others, [plan.tasksTopic]]) {
     const results = (await admin.deleteTopics(names)).filter(
       (one) => one.error?.error !== 'UNKNOWN_TOPIC_OR_PARTITION',
     );
