@@ -5,7 +5,7 @@ import { systemRandom, systemTimers } from '@moldau/client/system';
 import { describe, expect, test } from 'vitest';
 import { DrivenTasks } from './driver/driven-tasks.ts';
 import { MemoryTopics } from './driver/memory-topics.ts';
-import { type Topology, testDriver, topology } from './index.ts';
+import { type Stream, type Topology, testDriver, topology } from './index.ts';
 import { Layout } from './task/layout.ts';
 import { planOf } from './topology.ts';
 
@@ -41,6 +41,7 @@ test.each([true, false])('reports do not displace the records of small rounds (o
   app
     .stream(input)
     .keyBy('same', (_, { key }) => key, { ordered })
+    .distinct('new', { forMs: 1000 })
     .to(out);
   const { round, write, results } = await tasksOf(app, 6);
   for (let index = 0; index < 400; index++) write(`${index}`, NOW - 2000 + index);
@@ -53,10 +54,10 @@ test.each([
   ['session', { gapMs: 1000, merge: (one: string) => one }, 80],
 ])('a round closes only some megabytes of %s windows', async (_, options, most) => {
   const app = topology('app');
-  const large = { state: text, initial: () => '', add: () => 'x'.repeat(200_000) };
+  const wide = { state: text, initial: () => '', add: () => 'x'.repeat(200_000) };
   app
     .stream(input)
-    .window('w', { ...large, ...options })
+    .window('w', { ...wide, ...options })
     .map(() => 1)
     .to(out);
   const { round, write, results } = await tasksOf(app, 1);
@@ -71,6 +72,34 @@ test.each([
   }
   expect(Math.max(...closed)).toBeLessThanOrEqual(most);
   expect(results()).toBe(100);
+});
+
+const large = { state: text, initial: () => 'x'.repeat(500_000), add: (state: string) => state };
+type Numbers = Stream<string, number>;
+
+test.each<[string, (stream: Numbers) => Stream<string, unknown>]>([
+  ['aggregate', (stream) => stream.aggregate('a', large)],
+  ['window', (stream) => stream.window('w', { ...large, sizeMs: 1000, emit: 'updates' })],
+  [
+    'process',
+    (stream) =>
+      stream.process('p', { state: text, handle: (_, { state = large.initial() }) => ({ state, output: [state] }) }),
+  ],
+  [
+    'flatMap',
+    (stream) => stream.flatMap(() => Array.from({ length: 1000 }, (_, index) => index)).filter((index) => index === 0),
+  ],
+])('a round holds only some megabytes of the results of %s', async (_, withStep) => {
+  const app = topology('app');
+  withStep(app.stream(input))
+    .map(() => 1)
+    .to(out);
+  const { round, write, results } = await tasksOf(app, 1);
+  for (let index = 0; index < 60; index++) write('hot', NOW);
+  await round(500);
+  expect(results()).toBeLessThanOrEqual(34);
+  for (let rounds = 0; rounds < 5; rounds++) await round(500);
+  expect(results()).toBe(60);
 });
 
 describe('a partition whose records cannot be read', () => {

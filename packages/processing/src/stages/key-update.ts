@@ -8,13 +8,11 @@ import type { Store } from '../state/store.ts';
 import { loadValue, storedRecord } from '../state/stored-value.ts';
 import { shownKey } from '../step-error.ts';
 import type { StatefulStep } from '../topology/step.ts';
-import type { OutputBudget } from './output-budget.ts';
+import { type OutputBudget, RESULT_OBJECT_BYTES } from './output-budget.ts';
 import type { StageHost } from './stage.ts';
 
 /** Separates a key from its slot, which never contains it. */
 const SLOT_SEPARATOR = '@';
-/** An estimate of the objects of one pair of a join. */
-const PAIR_OBJECT_BYTES = 500;
 
 function entryKeyOf(key: Binary, slot: string): Binary {
   return slot === '' ? key : (`${key}${SLOT_SEPARATOR}${slot}` as Binary);
@@ -31,6 +29,8 @@ export class KeyUpdate implements KeyState {
   readonly outputs: { readonly value: unknown; readonly time: number | undefined }[] = [];
   isLate = false;
   pairBytes = 0;
+  /** The size of the state that the operator has decoded, and of that which it has stored. */
+  readonly #stateBytes = { read: 0, written: 0 };
   readonly #budget: OutputBudget;
   readonly #host: StageHost;
   readonly #step: StatefulStep;
@@ -44,6 +44,12 @@ export class KeyUpdate implements KeyState {
     this.#store = store;
     this.#key = key;
     this.closedTo = closedTo;
+  }
+
+  /** An estimate of the memory of the outputs, unless they are pairs. They may contain the state that they come from. */
+  get resultBytes(): number {
+    if (this.outputs.length === 0 || this.pairBytes > 0) return 0;
+    return this.outputs.length * RESULT_OBJECT_BYTES + Math.max(this.#stateBytes.read, this.#stateBytes.written);
   }
 
   get(slot: string): Entry | undefined {
@@ -63,7 +69,7 @@ export class KeyUpdate implements KeyState {
   }
 
   countPair(bytes: number): void {
-    this.pairBytes += PAIR_OBJECT_BYTES + bytes;
+    this.pairBytes += RESULT_OBJECT_BYTES + bytes;
     this.#budget.check(this.pairBytes);
   }
 
@@ -102,9 +108,11 @@ export class KeyUpdate implements KeyState {
     const tooLarge = this.#host.output.sizeError(changelog, bytes, this.#host.environment.limitsOf(changelog));
     if (tooLarge !== undefined) throw tooLarge;
     this.changes.push({ key, entry });
+    this.#stateBytes.written += entry?.value.length ?? 0;
   }
 
   #decode(codec: Codec, record: ConsumerRecord, part: 'key' | 'value'): unknown {
+    this.#stateBytes.read += record[part]?.length ?? 0;
     const decoded = this.#host.convert(() => decodePart(codec, record, part, this.#host.environment.ports.warn));
     if (!isPromise(decoded)) return decoded;
     return decoded.then(undefined, (error) => {

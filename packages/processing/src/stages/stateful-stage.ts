@@ -111,6 +111,7 @@ export class StatefulStage {
         const update = this.#updateOf(item.keyBytes);
         const handling = this.step.operator.handle(item, update);
         if (handling !== undefined) await handling;
+        this.#budget.addResults(update.resultBytes);
         this.#apply(update, item, place, item.streamTime - this.step.operator.holdBackMs);
       } catch (error) {
         this.#host.output.fail(this.step, item.origin, error);

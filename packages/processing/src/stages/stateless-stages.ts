@@ -4,16 +4,20 @@ import { getOrCreate, Slots } from '@moldau/core';
 import { contextOf } from '../operators/operator.ts';
 import { type Batch, type Item, NO_TIME } from '../topology/item.ts';
 import type { AsyncStep, TransformStep } from '../topology/step.ts';
+import { OutputBudget, RESULT_OBJECT_BYTES } from './output-budget.ts';
 import { CALLS_PER_SLOT_MAX, type Stage, type StageHost } from './stage.ts';
 import { Watermarks } from './watermarks.ts';
 
 export function transformStage(host: StageHost, step: TransformStep): Stage {
   const { apply } = step;
-  return ([batch]) => {
+  return ([batch], round) => {
     const items: Item[] = [];
+    const budget = new OutputBudget(round.size > 1);
     for (const item of batch!.items)
       try {
-        for (const value of apply(item)) items.push(Object.is(value, item.value) ? item : { ...item, value });
+        const values = apply(item);
+        if (values.length > 1) budget.addResults(values.length * RESULT_OBJECT_BYTES);
+        for (const value of values) items.push(Object.is(value, item.value) ? item : { ...item, value });
       } catch (error) {
         host.output.fail(step, item.origin, error);
       }

@@ -46,7 +46,7 @@ export class Task implements StagesHost {
   #stages: Stages;
   /** Kept in memory, so that neither a rewind nor a commit can fail on the state file. */
   #progress: ReadonlyMap<string, TopicProgress>;
-  /** Lowered when a round has collected too many pairs of a join, or results of timers. */
+  /** Lowered when a round has collected too many results. */
   #roundSizeMax = Number.POSITIVE_INFINITY;
   #committedAt = Number.NEGATIVE_INFINITY;
 
