@@ -12,11 +12,12 @@
 //             topology-status.ts.
 // task/       One task: task.ts. Its partitions, also added ones: layout.ts. Its polled records: input.ts. Its output and
 //             dead letters: task-output.ts. Its stored progress: task-records.ts, open-inputs.ts. Whether an input has
-//             caught up: catch-up.ts. Missed tombstones of a table: table-deletions.ts.
+//             caught up: catch-up.ts. Missed tombstones of a table: table-deletions.ts. Unread reports: received-reports.ts.
 // stages/     The order of records, and when one waits for another input: source-merge.ts. Delayed rows of a table:
 //             row-look-ahead.ts. Decoding, event time and idle partitions: input-source.ts. Repartitioning: send-stage.ts,
-//             repartition-source.ts. Watermarks of several inputs: watermarks.ts. Maps, filters and async steps:
-//             stateless-stages.ts. Timers: stateful-stage.ts. Misplaced keys: placement-check.ts. Output: sinks.ts.
+//             repartition-source.ts. How often tasks report: report-pace.ts. Watermarks of several inputs: watermarks.ts.
+//             Maps, filters and async steps: stateless-stages.ts. The memory of a round: output-budget.ts.
+//             Timers: stateful-stage.ts. Misplaced keys: placement-check.ts. Output: sinks.ts.
 // operators/  Windows: windows.ts, window-bounds.ts. Joins: joins.ts. `process`, `aggregate` and `distinct`: per-key.ts.
 //             Late records: operator.ts.
 // state/      A step's entries: store.ts. Checkpoints: local-state.ts. Changelogs: changelog-record.ts,

@@ -23,6 +23,7 @@ export interface DrivenParts {
   readonly emitter: EventEmitter;
   readonly options: CheckedOptions;
   readonly lookAheadBytes?: number | undefined;
+  readonly heartbeatMs?: number | undefined;
 }
 
 /** All tasks of a topology on topics in memory. It takes the place of the consumer and the transactions. */
@@ -45,7 +46,7 @@ export class DrivenTasks {
       skipsBackoff: true,
       acceptDataLoss: false,
       lookAheadBytes: parts.lookAheadBytes ?? LOOK_AHEAD_BYTES,
-      reportIntervalMs: 0,
+      heartbeatMs: parts.heartbeatMs ?? Number.POSITIVE_INFINITY,
       recordBytes: DEFAULT_LIMITS.recordBytes,
       limitsOf: () => DEFAULT_LIMITS,
       lookUp: async () => DEFAULT_LIMITS,

@@ -5,6 +5,7 @@ import type { TaskStatus } from '../run-contract.ts';
 import { FETCHING } from '../runtime/log-reads.ts';
 import { needsSeek } from '../runtime/poll-errors.ts';
 import type { Input } from '../task/input.ts';
+import { type Layout, REPORTS_PER_WAVE_MAX } from '../task/layout.ts';
 import type { Task } from '../task/task.ts';
 import { AssignedTask } from './assigned-task.ts';
 import { InputReader } from './input-reader.ts';
@@ -14,6 +15,11 @@ import type { RunParts } from './run-parts.ts';
 interface Detached {
   readonly inputs: readonly Input[];
   readonly reader: InputReader;
+}
+
+/** A slow round is followed by a single poll, so that has space for a report of every task besides the records. */
+function fetchingOf({ reportsPerWave }: Layout) {
+  return { ...FETCHING, maxPollRecords: FETCHING.maxPollRecords + Math.min(reportsPerWave, REPORTS_PER_WAVE_MAX) };
 }
 
 /**
@@ -41,7 +47,7 @@ export class Assignment {
       from: 'end',
       autoOffsetReset: 'none',
       enableAutoCommit: false,
-      ...FETCHING,
+      ...fetchingOf(layout),
       // These run one at a time, so a restore in one would block all revocations.
       onAssigned: (partitions) => this.#setOwned(partitions, true),
       onLost: (partitions) => this.#setOwned(partitions, false),
@@ -141,7 +147,11 @@ export class Assignment {
       partition,
       from: readerPosition,
     }));
-    const consumer = this.#host.client.consumer({ assignments, autoOffsetReset: 'none', ...FETCHING });
+    const consumer = this.#host.client.consumer({
+      assignments,
+      autoOffsetReset: 'none',
+      ...fetchingOf(this.#host.environment.layout),
+    });
     this.#detached = { inputs, reader: new InputReader(consumer, this.#host.environment) };
     return this.#detached;
   }

@@ -2,6 +2,7 @@ import { isOversizedBatch } from '@moldau/client/internal';
 import { isRecordError, maxOf, retryDelayMs, sleep, within } from '@moldau/core';
 import type { CommitFailure } from '../runtime/committer.ts';
 import { mayPass, retry, sleepUnlessAborted } from '../runtime/retry.ts';
+import { reportIntervalMs } from '../stages/report-pace.ts';
 import { CALLS_PER_SLOT_MAX } from '../stages/stage.ts';
 import { CHECKPOINT_AT } from '../state/local-state.ts';
 import type { Task } from '../task/task.ts';
@@ -95,7 +96,10 @@ export class ProcessingLoop {
     const tasks = assignment.running.filter((task) => isTick || task.hasWork);
     const [size, calls] = [this.#roundSize, new Map<AsyncStep, number>()];
     const [beganAt, bytesBefore] = [this.#now, this.#uncommittedBytes];
-    const round = this.#each(tasks, (task) => task.process({ size, sendsProgress, calls }));
+    const intervalMs = reportIntervalMs(environment.layout, assignment.running.length);
+    const round = this.#each(tasks, (task) =>
+      task.process({ size, sendsProgress, reportIntervalMs: intervalMs, calls }),
+    );
     const results = await (this.#concurrency > 0 ? assignment.keepAliveDuring(round) : round);
     const perSlot = maxOf([0, ...Array.from(calls, ([{ options }, count]) => count / options.concurrency)]);
     const time = (this.#now - beganAt) / (perSlot > 0 ? ROUND_MS.async : ROUND_MS.synchronous);

@@ -8,6 +8,7 @@ import { LEAVE_TIMEOUT_MS, Lifetime } from '../runtime/lifetime.ts';
 import { retry } from '../runtime/retry.ts';
 import { StatusReporter } from '../runtime/status-reporter.ts';
 import { recordBytesOf } from '../runtime/topic-descriptions.ts';
+import { heartbeatMs } from '../stages/report-pace.ts';
 import { LOOK_AHEAD_BYTES } from '../stages/row-look-ahead.ts';
 import type { StateDirectory } from '../state/state-file.ts';
 import type { Environment } from '../task/environment.ts';
@@ -21,9 +22,6 @@ import { Maintenance } from './maintenance.ts';
 import { ProcessingLoop } from './processing-loop.ts';
 import { Topics } from './topics.ts';
 import { taskSnapshots, topologyDetails } from './topology-status.ts';
-
-/** A report goes to every task, so with more tasks a busy sender reports less often than it commits. */
-const REPORT_MS_PER_TASK = 6;
 
 export interface RunCall {
   readonly client: LibraryClient;
@@ -128,7 +126,7 @@ export class TopologyRun {
       idleMs: options.idleMs,
       acceptDataLoss: options.acceptDataLoss === true,
       lookAheadBytes: LOOK_AHEAD_BYTES,
-      reportIntervalMs: topics.layout.tasks * REPORT_MS_PER_TASK,
+      heartbeatMs: heartbeatMs(topics.layout),
       ending,
       slots: new Map(),
       skipsBackoff: false,

@@ -3,6 +3,7 @@ import { isPromise, partitionOfKey, RECORD_OBJECT_BYTES } from '@moldau/client/i
 import { type Batch, NO_TIME, type Progress } from '../topology/item.ts';
 import type { SendStep } from '../topology/step.ts';
 import { progressRecord, type SenderPosition, timeHeaders } from './repartition-record.ts';
+import type { ReportPace } from './report-pace.ts';
 import { encode } from './sinks.ts';
 import type { Round, StageHost } from './stage.ts';
 
@@ -15,6 +16,7 @@ export class SendStage {
   sentBytes = 0;
   readonly #host: StageHost;
   readonly #topic: Topic;
+  readonly #pace: ReportPace;
   /** Returns the offsets whose results have all reached this stage. Only an ordered repartition has it. */
   readonly #offsetsOf: (() => Offsets | undefined) | undefined;
   #progress: Progress | undefined;
@@ -22,22 +24,22 @@ export class SendStage {
   #offsets: Offsets = [];
   #reportedWatermark = Number.NaN;
   #hasUnreportedOffsets = false;
-  #reportedAt = Number.NEGATIVE_INFINITY;
+  #hasUnreportedTime = false;
 
-  constructor(host: StageHost, step: SendStep, offsetsOf: (() => Offsets | undefined) | undefined) {
+  constructor(host: StageHost, step: SendStep, pace: ReportPace, offsetsOf: (() => Offsets | undefined) | undefined) {
     this.step = step;
     this.#host = host;
+    this.#pace = pace;
     this.#topic = step.keepsBytes ? { ...step.topic, value: nullable(bytes) } : step.topic;
     this.#offsetsOf = offsetsOf;
   }
 
   /** Receivers may be waiting for the offsets, so the transaction that commits them reports them too. */
   get isReportDue(): boolean {
-    const { ports, reportIntervalMs } = this.#host.environment;
-    return this.#hasUnreportedOffsets && ports.clock.now() >= this.#reportedAt + reportIntervalMs;
+    return (this.#hasUnreportedOffsets || this.#hasUnreportedTime) && this.#pace.allowsReport;
   }
 
-  async run({ items, ...progress }: Batch, { sendsProgress }: Round): Promise<Batch> {
+  async run({ items, ...progress }: Batch, { sendsProgress, reportIntervalMs = 0 }: Round): Promise<Batch> {
     const { output, partition: sender, environment } = this.#host;
     const { select, keepsBytes } = this.step;
     const bytesBefore = output.bytes;
@@ -63,7 +65,11 @@ export class SendStage {
     this.#hasUnreportedOffsets ||= offsets.some(([, , offset], index) => offset !== this.#offsets[index]?.[2]);
     this.#offsets = offsets;
     const hasNews = progress.watermark !== this.#reportedWatermark || this.#idleUpTo !== undefined;
-    if (sendsProgress && (hasNews || environment.layout.plan.hasWallClock)) this.report();
+    const { plan } = environment.layout;
+    if (sendsProgress && ((hasNews && plan.hasTimers) || plan.hasWallClock || this.#pace.needsHeartbeat))
+      this.#hasUnreportedTime = true;
+    this.#pace.intervalMs = reportIntervalMs;
+    if (this.#hasUnreportedTime && this.#pace.allowsReport) this.report();
     return { ...progress, items };
   }
 
@@ -76,7 +82,7 @@ export class SendStage {
       output.send({ topic: this.#topic.name, partition, ...record } satisfies AnyProducerRecord);
     this.#reportedWatermark = this.#progress!.watermark;
     this.#idleUpTo = undefined;
-    this.#hasUnreportedOffsets = false;
-    this.#reportedAt = environment.ports.clock.now();
+    this.#hasUnreportedOffsets = this.#hasUnreportedTime = false;
+    this.#pace.reported();
   }
 }

@@ -10,8 +10,10 @@ export const CALLS_PER_SLOT_MAX = 8;
 export interface Round {
   /** The most records that a subtopology takes. The limit for timers follows from it. */
   readonly size: number;
-  /** Whether the task reports its progress to the other tasks. */
+  /** Whether the task reports the progress of time to the other tasks, as soon as its pace allows. */
   readonly sendsProgress: boolean;
+  /** The shortest time between two reports of a sender. The default is 0. */
+  readonly reportIntervalMs?: number;
   /** Receives the number of calls of each async step. */
   readonly calls?: Map<AsyncStep, number>;
 }

@@ -1,4 +1,4 @@
-import { maxOf, minOf } from '@moldau/core';
+import { minOf } from '@moldau/core';
 import { END_OF_TIME, type Progress } from '../topology/item.ts';
 
 interface Sender {
@@ -63,8 +63,7 @@ export class Watermarks {
     sender.heldBy = heldBy;
     sender.readUpTo = readUpTo;
     sender.idleUpTo = idleUpTo ?? sender.idleUpTo;
-    const lifted =
-      idleUpTo === undefined ? sender.effective : Math.min(idleUpTo, maxOf(this.own.filter((at) => at < END_OF_TIME)));
+    const lifted = idleUpTo === undefined ? sender.effective : Math.min(idleUpTo, this.#highest);
     sender.effective = Math.max(watermark, lifted);
   }
 
@@ -76,6 +75,13 @@ export class Watermarks {
     if (limits.includes(undefined)) return { watermark, heldBy, readUpTo, idleUpTo: undefined };
     for (const sender of this.#senders) sender.idleUpTo = undefined;
     return { watermark, heldBy, readUpTo, idleUpTo: minOf(limits as number[]) };
+  }
+
+  /** Each report of an idle sender needs it, so it allocates nothing. */
+  get #highest(): number {
+    let highest = Number.NEGATIVE_INFINITY;
+    for (const { own } of this.#senders) if (own > highest && own < END_OF_TIME) highest = own;
+    return highest;
   }
 
   /** On a tie it is the sender to which the others were lifted. */

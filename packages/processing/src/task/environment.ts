@@ -17,8 +17,8 @@ export interface Environment {
   readonly acceptDataLoss: boolean;
   /** How far a table looks ahead for delayed rows. */
   readonly lookAheadBytes: number;
-  /** The shortest time between two reports of a sender's offsets. */
-  readonly reportIntervalMs: number;
+  /** How often a sender reports without news. */
+  readonly heartbeatMs: number;
   /** Aborts when the run begins to end. Nothing is retried from then on. */
   readonly ending: AbortSignal;
   /** Limits the calls of each async step in all tasks together. */

@@ -4,6 +4,7 @@ import { type Clock, maxOf, minOf, partitionName } from '@moldau/core';
 import { ProgressWatch } from '../runtime/progress-watch.ts';
 import { senderOf } from '../stages/repartition-record.ts';
 import { InputQueue } from './input-queue.ts';
+import type { ReceivedReports } from './received-reports.ts';
 import type { TableDeletions } from './table-deletions.ts';
 
 /** A partition with this much unprocessed input is paused. */
@@ -36,6 +37,8 @@ export interface InputOptions extends TopicPartition {
   readonly lookAheadBytes: number;
   /** Only a table has it. */
   readonly deletions?: TableDeletions | undefined;
+  /** Only a repartition has it. */
+  readonly reports?: ReceivedReports | undefined;
 }
 
 /**
@@ -50,6 +53,7 @@ export class Input implements TopicPartition {
   readonly queues: readonly InputQueue[];
   readonly backlogEnd: number;
   readonly deletions: TableDeletions | undefined;
+  readonly reports: ReceivedReports | undefined;
   readonly watch: ProgressWatch = new ProgressWatch();
   committedOffset: number;
   /** The offset of a failed record, before which processing stops. */
@@ -69,7 +73,8 @@ export class Input implements TopicPartition {
   /** The last record that was taken could not be read. Such records advance no time, so more of them do not end the quiet. */
   #isUnreadable = false;
 
-  constructor({ topic, partition, offsets, isBySender, backlogEnd, idleMs, lookAheadBytes, deletions }: InputOptions) {
+  constructor(options: InputOptions) {
+    const { topic, partition, offsets, isBySender, backlogEnd, idleMs, lookAheadBytes, deletions, reports } = options;
     this.topic = topic;
     this.partition = partition;
     this.name = partitionName(this);
@@ -77,6 +82,7 @@ export class Input implements TopicPartition {
     this.committedOffset = this.offset;
     this.backlogEnd = backlogEnd;
     this.deletions = deletions;
+    this.reports = reports;
     this.#isBySender = isBySender && offsets.length > 1;
     this.#idleMs = idleMs;
     this.#observed = {
@@ -139,7 +145,17 @@ export class Input implements TopicPartition {
 
   get isFull(): boolean {
     if (this.#refilling !== undefined || this.isAwaited) return false;
-    return this.waitingBytes >= Math.min(WAITING_BYTES_MAX, this.limitBytes / 2);
+    return this.waitingBytes >= this.#fullBytes;
+  }
+
+  /** Whether reports arrive faster than they are polled. A task whose steps are the bottleneck has many records waiting. */
+  get isBehindOnReports(): boolean {
+    if (!this.reports?.dominate(this.#observed.lag ?? 0)) return false;
+    return this.isAwaited || this.waitingBytes < this.#fullBytes / 2;
+  }
+
+  get #fullBytes(): number {
+    return Math.min(WAITING_BYTES_MAX, this.limitBytes / 2);
   }
 
   get isIdle(): boolean {
@@ -184,6 +200,7 @@ export class Input implements TopicPartition {
   }
 
   add(record: ConsumerRecord): void {
+    this.reports?.add(record);
     if (this.#isBySender) this.#offer(this.queues[senderOf(record)] ?? this.queues[0]!, record);
     else for (const queue of this.queues) this.#offer(queue, record);
   }
@@ -193,6 +210,7 @@ export class Input implements TopicPartition {
     for (const queue of this.queues)
       if (queue.readTo >= this.position) queue.readTo = Math.max(queue.readTo, observed.position);
     this.#observed = observed;
+    this.reports?.observe(observed.lag);
     if (this.queues.length > 1) this.#trim();
     this.#observedMs += elapsedMs;
     if (observed.end !== undefined) {

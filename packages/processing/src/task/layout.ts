@@ -7,6 +7,8 @@ import type { SourceStep, StatefulStep } from '../topology/step.ts';
 
 /** Each task reports its progress to every other, so the cost of a repartition grows with the square of this. */
 export const TASKS_MAX = 128;
+/** A single process needs 16 s for so many reports (stages/report-pace.ts), and results may wait that long at each keyBy. */
+export const REPORTS_PER_WAVE_MAX = 65_536;
 
 /** For some inputs, the number of tasks among which their keys are divided. */
 export type KeyTasks = ReadonlyMap<string, number>;
@@ -59,6 +61,20 @@ export class Layout {
   get hasSeveralOffsets(): boolean {
     const { ordering, sources, sourceTopics } = this.plan;
     return (ordering.ordered.size > 0 && this.tasks > 1) || sources.length > sourceTopics.length;
+  }
+
+  /** The number of records with which every task reports to every task once, in all repartitions. */
+  get reportsPerWave(): number {
+    return this.tasks ** 2 * this.plan.stepsOf('send').length;
+  }
+
+  /** Throws INVALID_CONFIG for too many reports. Call it only if a keyBy is new, because state fixes the number of tasks. */
+  checkReports(): this {
+    const { plan, tasks } = this;
+    if (this.reportsPerWave <= REPORTS_PER_WAVE_MAX) return this;
+    const what = `'${plan.name}' has ${plan.stepsOf('send').length} keyBy steps and would need ${tasks} tasks, each of which reports to all others in each keyBy`;
+    const hint = `so many tasks allow ${Math.floor(REPORTS_PER_WAVE_MAX / tasks ** 2)} such steps; split the topology, or use inputs with fewer partitions`;
+    throw usageError('INVALID_CONFIG', what, hint);
   }
 
   /** Returns the layout that these facts about earlier runs give. */

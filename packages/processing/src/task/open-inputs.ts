@@ -3,6 +3,7 @@ import { maxOf, minOf, partitionName } from '@moldau/core';
 import type { LocalState } from '../state/local-state.ts';
 import type { Environment } from './environment.ts';
 import { Input } from './input.ts';
+import { ReceivedReports } from './received-reports.ts';
 import { TableDeletions } from './table-deletions.ts';
 import { type Continuation, needsReset, progressKey, type TopicProgress } from './task-records.ts';
 
@@ -69,7 +70,8 @@ export function openInputs(
     const reading = { offsets, isBySender, backlogEnd: end, idleMs, lookAheadBytes: looksAhead ? lookAheadBytes : 0 };
     const deletions =
       source.kind === 'table' ? new TableDeletions(environment, partition, markOf(known, stored, start)) : undefined;
-    inputs.set(name, new Input({ ...partition, ...reading, deletions }));
+    const reports = source.kind === 'receive' ? new ReceivedReports(ports.clock, layout.tasks) : undefined;
+    inputs.set(name, new Input({ ...partition, ...reading, deletions, reports }));
   }
   return inputs;
 }

@@ -2,6 +2,7 @@ import { identityOf, processChannel, traceWrapped } from '@moldau/client/interna
 import { minOf, partitionName } from '@moldau/core';
 import { InputSource } from '../stages/input-source.ts';
 import { RepartitionSource } from '../stages/repartition-source.ts';
+import { ReportPace } from '../stages/report-pace.ts';
 import { SendStage } from '../stages/send-stage.ts';
 import { sinkStage } from '../stages/sinks.ts';
 import type { Source } from '../stages/source.ts';
@@ -122,7 +123,9 @@ export class Stages {
       case 'merge':
         return mergeStage(ordering.holdBackMs(step));
       case 'send': {
-        const stage = new SendStage(host, step, ordering.orderedReceiverOf(step) && this.#offsetsBefore(step));
+        const own = host.inputs.get(partitionName({ topic: step.topic.name, partition: host.partition }))!;
+        const pace = new ReportPace(host, own);
+        const stage = new SendStage(host, step, pace, ordering.orderedReceiverOf(step) && this.#offsetsBefore(step));
         this.senders.push(stage);
         return ([batch], round) => stage.run(batch!, round);
       }

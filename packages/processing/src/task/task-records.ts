@@ -202,13 +202,15 @@ function checkTaskCount(
     throw needsReset(`${plan.tasksTopic} has grown from ${before} to ${tasks} partitions, which divides the state`);
 }
 
-/** Throws INVALID_CONFIG for a step that is changed or missing. */
+/** Throws INVALID_CONFIG for a step that is changed or missing, and for a keyBy too many. */
 function addedSteps(
-  { plan, shapes }: Layout,
+  layout: Layout,
   stored: TaskRecords['topology'] | undefined,
   dropSteps: readonly string[],
 ): StatefulStep[] {
+  const { plan, shapes } = layout;
   const former = new Map(stored?.steps);
+  if (plan.stepsOf('receive').some(({ name }) => !former.has(name))) layout.checkReports();
   for (const [name, before] of former) {
     const [step, now] = [`the step '${name}' of '${plan.name}'`, shapes.get(name)];
     const drop = `pass dropSteps: ['${name}']`;

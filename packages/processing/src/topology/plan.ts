@@ -38,6 +38,11 @@ export class Plan {
     return this.stepsOf('stream', 'table', 'receive');
   }
 
+  /** Whether any step waits for time to pass. */
+  get hasTimers(): boolean {
+    return this.stepsOf('stateful').some(({ operator }) => operator.clock !== undefined);
+  }
+
   get hasWallClock(): boolean {
     return this.stepsOf('stateful').some(({ operator }) => operator.clock === 'wall');
   }
