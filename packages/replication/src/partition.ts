@@ -177,6 +177,8 @@ export class Partition {
     inspection?: BatchInspection,
   ): LeaderAppend {
     const { rejectedBatches } = this.#host;
+    if (this.#role.kind === 'leader' && rejectedBatches.demandRetry(batches, this, this.log.producers, this.#role))
+      return rejectedAppend(Errors.NOT_LEADER_OR_FOLLOWER);
     const append = this.#appendIfAllowed(batches, acks, wall, transactionVersion, inspection);
     if (append.error !== Errors.NONE) {
       rejectedBatches.add(batches, this);

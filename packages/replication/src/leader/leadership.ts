@@ -53,6 +53,8 @@ export interface IsrResult {
 /** The leader's state for one partition in one leader epoch: the ISR and the progress of each replica. */
 export class Leadership {
   readonly kind = 'leader';
+  /** When this broker began to lead in this epoch. */
+  readonly since: Instant;
   readonly leaderEpoch: LeaderEpoch;
   /**
    * The log end offset when the epoch began. A replica below it may lack records that the previous leader acknowledged.
@@ -73,6 +75,7 @@ export class Leadership {
     this.#self = self;
     this.leaderEpoch = registration.leaderEpoch;
     this.epochStart = epochStart;
+    this.since = now;
     this.#holdUntil = now;
     const isr = committedIsr(registration.isr, registration.partitionEpoch);
     this.#isr = registration.leaderRecoveryState === 'recovering' ? expandIsr(isr, []) : isr;

@@ -9,7 +9,7 @@ import {
 } from '@moldau/core';
 import { encodeBatch } from '@moldau/records';
 import { ProducerState } from '@moldau/storage';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { ScenarioCluster } from '../testing/scenario-cluster.ts';
 import { RejectedBatches } from './rejected-batches.ts';
 
@@ -74,6 +74,37 @@ test('a batch rejected by a follower or in an earlier leader epoch is not overta
   expect([append(1), append(0), append(1)]).toEqual([OUT_OF_ORDER_SEQUENCE_NUMBER, NONE, NONE]);
 });
 
+describe('a batch whose predecessor may still wait at the former leader (I2)', () => {
+  function newLeader() {
+    const cluster = new ScenarioCluster();
+    cluster.elect(2);
+    cluster.elect(1);
+    return (...sequences: number[]) =>
+      sequences.map((each) => cluster.one.partition.append(sent(each), -1, wall).error);
+  }
+
+  test('is rejected, so that the producer retries its batches in order', () => {
+    const append = newLeader();
+    expect(append(1, 2)).toEqual([NOT_LEADER_OR_FOLLOWER, NOT_LEADER_OR_FOLLOWER]);
+    expect(append(0, 1, 2)).toEqual([NONE, NONE, NONE]);
+  });
+
+  test('is appended when it is retried, because the producer may have expired', () => {
+    const append = newLeader();
+    expect(append(8, 9, 7)).toEqual([NOT_LEADER_OR_FOLLOWER, NOT_LEADER_OR_FOLLOWER, NOT_LEADER_OR_FOLLOWER]);
+    expect(append(7, 8, 9)).toEqual([NONE, NONE, NONE]);
+  });
+
+  test('needs no retry if the log knows the producer, or if no former leader can have a batch', () => {
+    const { clock, rejected } = memory();
+    const demandsRetry = (leaderEpoch: number, producers = unknown) =>
+      rejected.demandRetry(sent(1), destination, producers, { leaderEpoch, since: 0 as Instant });
+    expect([demandsRetry(0), demandsRetry(1, { checksSequence: () => true })]).toEqual([false, false]);
+    clock.time = 5 * 60_000;
+    expect(demandsRetry(1)).toBe(false);
+  });
+});
+
 test('a rejection is forgotten before a producer that has retried it elsewhere can expire', () => {
   const { clock, rejected } = memory(15_000);
   rejected.add(sent(0), destination);
@@ -106,7 +137,7 @@ test('a rejection blocks nothing once the replica has skipped deleted records, w
   cluster.elect(2);
   cluster.run(200);
   cluster.elect(1);
-  expect([cluster.one.log.startOffset, append(1, 1)]).toEqual([1, NONE]);
+  expect([cluster.one.log.startOffset, append(1, 1), append(1, 1)]).toEqual([1, NOT_LEADER_OR_FOLLOWER, NONE]);
 });
 
 test.each([
@@ -122,5 +153,6 @@ test.each([
   for (const now of [0, 1])
     state.expire(now as Instant, 1, (id, entry) => log.owner.onProducerExpired?.(log, id, entry));
   cluster.elect(1);
+  partition.append(sent(6), -1, wall); // A new leader demands a retry.
   expect(partition.append(sent(6), -1, wall).error).toBe(error);
 });

@@ -8,10 +8,16 @@ export interface TopicIdPartition {
   readonly partition: number;
 }
 
+interface SequenceChecks {
+  checksSequence(batch: Buffer): boolean;
+}
+
 interface RejectedBatch {
   readonly epoch: number;
   readonly sequence: number;
   readonly until: Instant;
+  /** Whether only `demandRetry` has rejected it. */
+  readonly isDemanded: boolean;
 }
 
 /** The most batches remembered, which take about 10 MB. The oldest are evicted first. */
@@ -46,22 +52,43 @@ export class RejectedBatches {
   }
 
   /** Whether the batch must be rejected because an earlier one has not been retried yet. */
-  isBlocked(
-    batch: Buffer,
-    destination: TopicIdPartition,
-    producers: { checksSequence(batch: Buffer): boolean },
-  ): boolean {
+  isBlocked(batch: Buffer, destination: TopicIdPartition, producers: SequenceChecks): boolean {
     if (this.#first.size === 0 || !isIdempotent(batch)) return false;
     return !producers.checksSequence(batch) && this.#isBehind(batch, destination);
   }
 
-  add(batch: Buffer, destination: TopicIdPartition): void {
+  /**
+   * Whether a new leader must reject the batch with a retriable error. Kafka's Java client sends to the new leader while
+   * an earlier batch still waits at a former one that hangs, and this log may be unable to notice the gap. But the client
+   * retries only its oldest open batch, so the retry of the first rejected batch is in order.
+   */
+  demandRetry(
+    batch: Buffer,
+    destination: TopicIdPartition,
+    producers: SequenceChecks,
+    leadership: { readonly leaderEpoch: number; readonly since: Instant },
+  ): boolean {
+    if (leadership.leaderEpoch === 0 || !isIdempotent(batch) || baseSequenceOf(batch) === 0) return false;
+    if (producers.checksSequence(batch) || this.#clock.now() - leadership.since >= this.#rememberedMs) return false;
+    const first = this.#notAfter(batch, destination);
+    // The producer may have given up a batch with another error. It then needs OUT_OF_ORDER_SEQUENCE_NUMBER to continue.
+    if (first.length > 0)
+      return first.every(({ sequence, isDemanded }) => isDemanded && sequence < baseSequenceOf(batch));
+    this.add(batch, destination, true);
+    return true;
+  }
+
+  get #rememberedMs(): number {
+    return Math.min(REMEMBERED_MS, this.#producerExpirationMs());
+  }
+
+  add(batch: Buffer, destination: TopicIdPartition, isDemanded = false): void {
     if (!isIdempotent(batch) || this.#isBehind(batch, destination)) return;
     const now = this.#clock.now();
     const key = keysOf(producerIdOf(batch), destination)[0]!;
     this.#first.delete(key); // Move the key to the end of the eviction order.
-    const until = instantAfter(now, Math.min(REMEMBERED_MS, this.#producerExpirationMs()));
-    this.#first.set(key, { epoch: producerEpochOf(batch), sequence: baseSequenceOf(batch), until });
+    const until = instantAfter(now, this.#rememberedMs);
+    this.#first.set(key, { epoch: producerEpochOf(batch), sequence: baseSequenceOf(batch), until, isDemanded });
     for (const [oldest, rejected] of this.#first) {
       if (rejected.until > now && this.#first.size <= this.#batchesMax) break;
       this.#first.delete(oldest);
@@ -93,12 +120,18 @@ export class RejectedBatches {
   }
 
   #isBehind(batch: Buffer, destination: TopicIdPartition): boolean {
+    return this.#notAfter(batch, destination).some(({ sequence }) => sequence < baseSequenceOf(batch));
+  }
+
+  /** The remembered rejections of this batch, or of an earlier one of its producer. */
+  #notAfter(batch: Buffer, destination: TopicIdPartition): RejectedBatch[] {
     const now = this.#clock.now();
-    return keysOf(producerIdOf(batch), destination).some((key) => {
-      const first = this.#first.get(key);
-      if (first === undefined || first.until <= now) return false;
-      return first.epoch === producerEpochOf(batch) && first.sequence < baseSequenceOf(batch);
-    });
+    return keysOf(producerIdOf(batch), destination)
+      .flatMap((key) => this.#first.get(key) ?? [])
+      .filter(
+        ({ epoch, sequence, until }) =>
+          until > now && epoch === producerEpochOf(batch) && sequence <= baseSequenceOf(batch),
+      );
   }
 }
 

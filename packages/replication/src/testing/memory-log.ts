@@ -43,7 +43,7 @@ export class MemoryLog implements ReplicaLog {
   pinned = 0;
   cleaned: ReplicaLog['cleaned'] = { gapsBelow: 0 as Offset, goneTo: 0 as Offset };
   producers: ReplicaLog['producers'] = {
-    checksSequence: () => false,
+    checksSequence: (batch) => this.#state.checksSequence(batch),
     check: () => Errors.NONE,
     lastBatches: (endOffset) => this.#state.lastBatches(endOffset),
   };
