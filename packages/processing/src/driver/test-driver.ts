@@ -127,7 +127,7 @@ export class TestDriver {
     if (plan === undefined) throw invalidConfig('the test driver needs a topology', 'pass the result of topology()');
     const options = checkProcessingOptions(plan, { ...this.#options, dropSteps }, 'testDriver()');
     plan.seal();
-    const layout = new Layout(plan, () => this.#options.partitions!).check().checkReports();
+    const layout = new Layout(plan, () => this.#options.partitions!).check();
     const emitter = topology as EventEmitter;
     return new DrivenTasks({ layout, topics: this.#topics, ports: this.#ports, emitter, options });
   }

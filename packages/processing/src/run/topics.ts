@@ -72,7 +72,7 @@ export class Topics {
     const counts = new Map(Array.from(facts, ([name, { partitions }]) => [name, partitions]));
     const layout = new Layout(plan, (name) => counts.get(name)!, tasks, options.keyTasks);
     // After the first run, only the state of a task shows how its inputs have grown.
-    if (tasks === undefined) layout.check().checkReports();
+    if (tasks === undefined) layout.check();
     const { replicationFactor = maxOf(inputs.map(({ topic }) => facts.get(topic.name)!.replicas)) } = options;
     const largest = maxOf(inputs.map(({ topic }) => facts.get(topic.name)!.recordBytes));
     const size = largest >= DEFAULT_LIMITS.recordBytes && { 'max.message.bytes': String(largest + ADDED_BYTES) };

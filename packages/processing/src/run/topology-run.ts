@@ -96,6 +96,8 @@ export class TopologyRun {
         return topics;
       });
       const topics = await unlessAborted(starting, signal);
+      const { reportsWarning } = topics.layout;
+      if (reportsWarning !== undefined && keyTasks === undefined) client.ports.warn?.(reportsWarning);
       const environment = this.#environmentOf(topics, signal);
       const parts = { client, options, environment, topics, committer, directory, fail };
       const assignment = new Assignment(parts);

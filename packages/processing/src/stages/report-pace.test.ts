@@ -5,7 +5,7 @@ import { maxOf } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { DrivenTasks } from '../driver/driven-tasks.ts';
 import { MemoryTopics } from '../driver/memory-topics.ts';
-import { testDriver, topology } from '../index.ts';
+import { topology } from '../index.ts';
 import { Layout } from '../task/layout.ts';
 import { planOf } from '../topology.ts';
 import { heartbeatMs, reportIntervalMs } from './report-pace.ts';
@@ -98,8 +98,7 @@ test.each([
   },
 );
 
-test('a topology with too many reports is rejected', async () => {
-  expect(() => layoutOf(128, 4).checkReports()).not.toThrow();
-  const run = async () => testDriver(appWith(5), { partitions: 128 }).advanceTime(1);
-  await expect(run()).rejects.toThrow('so many tasks allow 4 such steps');
+test('a topology with too many reports gets a warning', () => {
+  expect(layoutOf(128, 4).reportsWarning).toBeUndefined();
+  expect(layoutOf(128, 5).reportsWarning).toContain('each of its 128 tasks reports to all others in 5 keyBy steps');
 });

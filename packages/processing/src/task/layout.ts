@@ -68,13 +68,11 @@ export class Layout {
     return this.tasks ** 2 * this.plan.stepsOf('send').length;
   }
 
-  /** Throws INVALID_CONFIG for too many reports. Call it only if a keyBy is new, because state fixes the number of tasks. */
-  checkReports(): this {
+  /** Set if the reports delay results noticeably. It is no error, because version 0.2.0 runs such a topology. */
+  get reportsWarning(): string | undefined {
     const { plan, tasks } = this;
-    if (this.reportsPerWave <= REPORTS_PER_WAVE_MAX) return this;
-    const what = `'${plan.name}' has ${plan.stepsOf('send').length} keyBy steps and would need ${tasks} tasks, each of which reports to all others in each keyBy`;
-    const hint = `so many tasks allow ${Math.floor(REPORTS_PER_WAVE_MAX / tasks ** 2)} such steps; split the topology, or use inputs with fewer partitions`;
-    throw usageError('INVALID_CONFIG', what, hint);
+    if (this.reportsPerWave <= REPORTS_PER_WAVE_MAX) return undefined;
+    return `the results of '${plan.name}' may be slow, because each of its ${tasks} tasks reports to all others in ${plan.stepsOf('send').length} keyBy steps; split the topology, or use inputs with fewer partitions`;
   }
 
   /** Returns the layout that these facts about earlier runs give. */

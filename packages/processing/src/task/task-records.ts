@@ -210,7 +210,6 @@ function addedSteps(
 ): StatefulStep[] {
   const { plan, shapes } = layout;
   const former = new Map(stored?.steps);
-  if (plan.stepsOf('receive').some(({ name }) => !former.has(name))) layout.checkReports();
   for (const [name, before] of former) {
     const [step, now] = [`the step '${name}' of '${plan.name}'`, shapes.get(name)];
     const drop = `pass dropSteps: ['${name}']`;
