@@ -67,6 +67,7 @@ async function fetchOne(
       maxWaitMs: 0,
       minBytes: 1,
       isolationLevel: isolation === 'read_committed' ? 1 : 0,
+      wantsCompaction: true, // Otherwise Moldau leaves out empty batches.
       topics: [{ topic, partitions: [{ partition, ...range }] }],
     };
     const connection = await client.shared(leader.address);

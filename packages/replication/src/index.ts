@@ -9,7 +9,8 @@
 // leader/    leadership.ts shrinks and expands the ISR (isr-state.ts), and isr-proposals.ts sends that to the
 //            controller. The high watermark: high-watermark.ts. A Produce waits for a slow disk in append-admission.ts,
 //            and for its acks in delayed-append.ts. A consumer's Fetch waits in delayed-fetch.ts, reads in
-//            read-partition.ts, and gets memory in fetch-allowance.ts. Followers' fetches: replica-fetch-session.ts.
+//            read-partition.ts, passes empty batches with empty-batches.ts, and gets memory in fetch-allowance.ts.
+//            Followers' fetches: replica-fetch-session.ts.
 //            Confirming that this broker still leads: leadership-checks.ts. Planned leader changes: handovers.ts,
 //            handover.ts. DeleteRecords: delayed-deletion.ts.
 // follower/  replica-fetcher.ts fetches from one leader, and copy-leader.ts appends the result.

@@ -17,6 +17,7 @@ import type { PartitionRegistration } from '@moldau/metadata';
 import type { BatchInspection } from '@moldau/storage';
 import { divergence } from './divergence.ts';
 import type { Durability } from './durability-codes.ts';
+import type { EmptyRanges } from './leader/empty-batches.ts';
 import { FanOutDetector } from './leader/fan-out-detector.ts';
 import { type IsrProposal, type IsrResult, Leadership, type ReplicaPeers } from './leader/leadership.ts';
 import { type Acks, type AppendWaiter, ParkedAppends } from './leader/parked-appends.ts';
@@ -89,6 +90,8 @@ export class Partition {
   mirror: MirrorReplica | undefined;
   /** Set if the topic has tiered storage. */
   remote: RemoteLog | undefined;
+  /** Set once a consumer's read has passed empty batches. */
+  emptyRanges: EmptyRanges | undefined;
   /** Set while this broker hands the leadership over. */
   handover: WriteHold | undefined;
   #settings: TopicConfiguration | undefined;

@@ -57,6 +57,8 @@ export interface ReplicaLog {
   readonly flushedOffset: Offset;
   /** The value given to `setHighWatermark`. A truncation lowers it, and a restart caps it at the flushed offset. */
   readonly highWatermark: Offset;
+  /** Increases whenever batches are replaced, as by a truncation or a reset. */
+  readonly generation: number;
   /** What compaction has removed, on this replica or on the leader that it was replicated from. */
   readonly cleaned: {
     /** Offsets below this one may have gaps. */

@@ -51,6 +51,7 @@ export const fetch = defineApi({
       { from: 7 },
     ),
     rackId: string({ from: 11, default: '', ignorable: true }),
+    // The response then has the `compaction` field, and all empty batches, which other consumers do not get.
     wantsCompaction: bool({ ...MOLDAU_ONLY, default: false }),
   },
   response: {

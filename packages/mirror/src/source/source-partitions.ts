@@ -31,7 +31,7 @@ export async function fetchOnce(
   const leader = client.leaderOf(topic, partition);
   if (leader === undefined) throw brokerError(Errors.LEADER_NOT_AVAILABLE, what);
   const topics = [{ topic, partitions: [{ partition, fetchOffset, partitionMaxBytes: maxBytes }] }];
-  const request = { maxWaitMs: 0, minBytes: 0, maxBytes, topics, forgottenTopicsData: [] };
+  const request = { maxWaitMs: 0, minBytes: 0, maxBytes, topics, forgottenTopicsData: [], wantsCompaction: true };
   const connection = await client.shared(leader.address);
   const response = await connection.request('fetch', request, { maxVersion: FETCH_BY_NAME_MAX });
   const found = response.responses[0]?.partitions[0];

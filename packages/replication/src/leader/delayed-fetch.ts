@@ -344,6 +344,7 @@ function partitionFetch(
     lacksZstd,
     readCommitted,
     takesRegions: requested.takesRegions && !isCoalesced,
+    takesEmptyBatches: requested.takesEmptyBatches,
     rack,
   };
   return fetch satisfies Record<keyof PartitionFetch, unknown>;

@@ -6,13 +6,14 @@ import {
   NO_EPOCH,
   type NodeId,
   type Offset,
+  releaseAll,
 } from '@moldau/core';
 import { nothingAt } from '@moldau/storage';
 import { divergence } from '../divergence.ts';
-import type { EmptyBatches } from '../mirror/empty-batches.ts';
 import type { RemoteLog } from '../remote/remote-log.ts';
 import type { EpochEnd, LogRead, ReplicaLog } from '../replica-log.ts';
 import type { ReplicaRole } from '../replica-role.ts';
+import { EmptyRanges, hasOnlyEmptyBatches, withoutEmptyBatches } from './empty-batches.ts';
 import type { Leadership } from './leadership.ts';
 
 export interface PartitionFetch {
@@ -32,6 +33,8 @@ export interface PartitionFetch {
   readonly readCommitted?: boolean | undefined;
   /** The read may return ranges of segment files for `sendfile`. The caller must send or hold them synchronously. */
   readonly takesRegions?: boolean | undefined;
+  /** The reader gets every batch as it is stored, as a mirror must. */
+  readonly takesEmptyBatches?: boolean | undefined;
   /** The consumer's rack, if the leader may redirect it to a preferred read replica. */
   readonly rack?: string | undefined;
 }
@@ -54,7 +57,7 @@ interface ReadablePartition {
   readonly highWatermark: Offset;
   readonly logStartOffset: Offset;
   readonly isZstd: boolean;
-  readonly mirror?: { readonly emptyBatches: EmptyBatches } | undefined;
+  emptyRanges: EmptyRanges | undefined;
   readonly remote?: RemoteLog | undefined;
   checkLeader(leaderEpoch: LeaderEpoch, orFollows?: boolean): ErrorCode;
 }
@@ -119,20 +122,32 @@ function readOnFollower(partition: ReadablePartition, fetch: PartitionFetch): Lo
   return readVisible(partition, fetch);
 }
 
+/** Returns the first read from the fetch offset on that has a record, or else the one that reaches the end. */
 function readVisible(partition: ReadablePartition, fetch: PartitionFetch): LogRead<Buffer | FileRegion> {
-  const { mirror } = partition;
-  if (mirror === undefined) return readBatches(partition, fetch);
-  const end = fetch.readCommitted ? partition.log.lastStableOffset : partition.highWatermark;
-  return mirror.emptyBatches.readPast(fetch.fetchOffset, end, (fetchOffset, allowsRegions) =>
-    readBatches(partition, { ...fetch, fetchOffset, takesRegions: allowsRegions && !!fetch.takesRegions }),
-  );
+  const { fetchOffset } = fetch;
+  if (fetch.takesEmptyBatches) return readBatches(partition, fetch, fetchOffset);
+  const { log } = partition;
+  const end = fetch.readCommitted ? log.lastStableOffset : partition.highWatermark;
+  if (partition.emptyRanges && partition.emptyRanges.generation !== log.generation) partition.emptyRanges = undefined;
+  for (let from = partition.emptyRanges?.skip(fetchOffset, end) ?? fetchOffset; ;) {
+    const read = readBatches(partition, fetch, from);
+    if (read.kind === 'error') return read;
+    if (read.kind === 'cold') return { kind: 'cold', from };
+    if (read.bytes === 0) return from === fetchOffset ? read : nothingAt(fetchOffset);
+    if (read.next >= end || !hasOnlyEmptyBatches(read)) return withoutEmptyBatches(read);
+    releaseAll(read.holds);
+    from = read.next;
+    partition.emptyRanges ??= new EmptyRanges(log.generation);
+    partition.emptyRanges.add(fetchOffset, from);
+  }
 }
 
 function readBatches(
   { log, highWatermark, remote }: ReadablePartition,
   fetch: PartitionFetch,
+  fetchOffset: Offset,
 ): LogRead<Buffer | FileRegion> {
-  const { fetchOffset, maxBytes, atLeastOne, readCommitted } = fetch;
+  const { maxBytes, atLeastOne, readCommitted } = fetch;
   const end = readCommitted ? log.lastStableOffset : highWatermark;
   if (fetchOffset >= end || (maxBytes <= 0 && !atLeastOne)) return nothingAt(fetchOffset);
   if (remote && fetchOffset < log.startOffset) return remote.read(fetchOffset, maxBytes, atLeastOne, !!readCommitted);

@@ -6,7 +6,6 @@ import { rejectedAppend } from '../leader/rejected-append.ts';
 import type { LeaderAppend, ReplicaLog } from '../replica-log.ts';
 import type { ReplicaRole } from '../replica-role.ts';
 import { encodeMarker } from '../transaction-marker.ts';
-import { EmptyBatches } from './empty-batches.ts';
 
 /** The parts of `Partition` that mirroring uses. */
 interface MirroredPartition {
@@ -27,7 +26,6 @@ export class MirrorReplica {
   /** The partition's state in the leader epoch of the replica's role. */
   state: MirrorPartition;
   readonly log: LogMirroring;
-  readonly emptyBatches = new EmptyBatches();
   /** The source's transactions that this replica has aborted. */
   abortedTransactions = 0;
   readonly #partition: MirroredPartition;

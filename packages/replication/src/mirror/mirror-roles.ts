@@ -53,7 +53,6 @@ export class MirrorRoles {
     log.awaitsCut = cut !== undefined || (mirror.isReadOnly && state.fault?.reason === 'diverged');
     if (cut === undefined) return true;
     this.#cutting.add(partition);
-    mirror.emptyBatches.forget();
     // The cut begins after the caller has ended the replica's role. A log that fails meanwhile reports that itself.
     void Promise.resolve()
       .then(() => log.cut(cut))

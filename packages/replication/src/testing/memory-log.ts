@@ -62,7 +62,7 @@ export class MemoryLog implements ReplicaLog {
   #batches: Batch[] = [];
   readonly #epochs = new LeaderEpochCache();
   readonly #state = new ProducerState();
-  #generation = 0;
+  generation = 0;
   #backlog: LogBacklog | undefined;
   readonly #logs: MemoryLogs;
 
@@ -198,7 +198,7 @@ export class MemoryLog implements ReplicaLog {
   }
 
   truncateTo(offset: Offset): void {
-    this.#generation++;
+    this.generation++;
     this.#batches = this.#batches.filter(({ next }) => next <= offset);
     this.#epochs.truncateFromEnd(offset);
     this.#state.truncateTo(offset);
@@ -208,7 +208,7 @@ export class MemoryLog implements ReplicaLog {
   }
 
   resetTo(offset: Offset): void {
-    this.#generation++;
+    this.generation++;
     this.#batches = [];
     this.#epochs.clear();
     this.#state.clear();
@@ -259,9 +259,9 @@ export class MemoryLog implements ReplicaLog {
 
   #persist(): void {
     this.#countBacklog();
-    const [end, generation] = [this.endOffset, this.#generation];
+    const [end, generation] = [this.endOffset, this.generation];
     const reach = (position: 'writtenOffset' | 'flushedOffset') => () => {
-      if (this.held || generation !== this.#generation || this[position] >= end) return;
+      if (this.held || generation !== this.generation || this[position] >= end) return;
       this[position] = end;
       this.#countBacklog();
       this.owner.onAdvanced?.(this);

@@ -1,5 +1,5 @@
 import { Errors, type FileRegion, type IoError, isRegion, type Offset, type TopicConfiguration } from '@moldau/core';
-import { nextOffset, stampBatch } from '@moldau/records';
+import { encodeBatch, nextOffset, stampBatch } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import type { LogManagerOptions } from '../directory/log-manager.ts';
 import type { Log } from '../log/log.ts';
@@ -442,4 +442,18 @@ describe('a truncation', () => {
       }
     },
   );
+});
+
+test('a region never has an empty batch, so that a fetch can leave those out', async () => {
+  const { machine, log } = await river(4, { options: { cacheBytesMax: ALL } });
+  const empty = encodeBatch({ records: [], baseOffset: at(4), leaderEpoch: inEpoch(1), lastOffsetDelta: 0 });
+  expect(log.appendAsFollower(empty).error).toBe(Errors.NONE);
+  appendBatches(log, machine, 8, VALUE);
+  await machine.run();
+  log.setHighWatermark(log.endOffset);
+  for (const from of [0, 4]) {
+    const { batches } = served(log, from);
+    expect(batches.some(isRegion)).toBe(true);
+    expect(offsetsOf(batches.filter((part) => Buffer.isBuffer(part)))).toContainEqual([4, 5]);
+  }
 });

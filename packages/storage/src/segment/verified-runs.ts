@@ -1,5 +1,5 @@
 import { type Clock, type FilePages, firstIndex, type Offset } from '@moldau/core';
-import { baseOffset, batchBytes, crcOf, leaderEpochOf, nextOffset } from '@moldau/records';
+import { baseOffset, batchBytes, crcOf, leaderEpochOf, nextOffset, recordCountOf } from '@moldau/records';
 
 /** Consecutive batches whose checksums were verified. `sendfile` is used only for whole runs. */
 export interface VerifiedRun {
@@ -35,7 +35,10 @@ export class VerifiedRuns {
     this.#baseOffset = baseOffset;
   }
 
-  /** Adds batches at `position` that were just verified. A read at offset `from` returns the first of them. */
+  /**
+   * Adds batches at `position` that were just verified. A read at offset `from` returns the first of them. An empty batch
+   * belongs to no run, so it is always read into memory, where a consumer's fetch can leave it out.
+   */
   add(batches: Buffer, position: number, from: Offset): void {
     const { runBytes } = this.pool;
     if (runBytes === undefined) return;
@@ -43,6 +46,10 @@ export class VerifiedRuns {
     for (let at = 0; at < batches.length; at += batchBytes(batches, at)) {
       const [start, end] = [position + at, position + at + batchBytes(batches, at)];
       const next = nextOffset(batches, at) - this.#baseOffset;
+      if (recordCountOf(batches, at) === 0) {
+        relativeFrom = next;
+        continue;
+      }
       const index = this.#countUpTo(POSITION, start);
       const before = (index - 1) * FIELDS;
       const runs = this.#runs;

@@ -42,7 +42,10 @@ interface ResponseFormat {
 }
 
 /** The read parameters that all partitions of a request share. */
-type ReadOptions = Pick<FetchTarget, 'fromFollowers' | 'lacksZstd' | 'readCommitted' | 'takesRegions' | 'rack'>;
+type ReadOptions = Pick<
+  FetchTarget,
+  'fromFollowers' | 'lacksZstd' | 'readCommitted' | 'takesRegions' | 'takesEmptyBatches' | 'rack'
+>;
 
 /** Reads committed records. Waits up to `maxWaitMs` for `minBytes` to be available (F3, F4). */
 export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
@@ -109,6 +112,7 @@ function readOptions({ configuration }: ApiBroker, request: RequestOf<'fetch'>, 
     lacksZstd: context.apiVersion < ZSTD_SINCE,
     readCommitted: request.isolationLevel === READ_COMMITTED,
     takesRegions: context.takesRegions,
+    takesEmptyBatches: request.wantsCompaction,
     rack: request.rackId && BY_RACK.test(configuration['replica.selector.class'] ?? '') ? request.rackId : undefined,
   };
 }
@@ -116,13 +120,14 @@ function readOptions({ configuration }: ApiBroker, request: RequestOf<'fetch'>, 
 /** Returns what to read for a partition. In a session, that is the same object until something in it would differ. */
 function targetOf(requested: RequestedPartition, topicId: TopicId, options: ReadOptions): FetchTarget {
   const { target, params } = requested;
-  const { fromFollowers, lacksZstd, readCommitted, takesRegions, rack } = options;
+  const { fromFollowers, lacksZstd, readCommitted, takesRegions, takesEmptyBatches, rack } = options;
   const isCurrent =
     target?.topicId === topicId &&
     target.fromFollowers === fromFollowers &&
     target.lacksZstd === lacksZstd &&
     target.readCommitted === readCommitted &&
     target.takesRegions === takesRegions &&
+    target.takesEmptyBatches === takesEmptyBatches &&
     target.rack === rack;
   if (isCurrent) return target;
   requested.target = {
@@ -136,6 +141,7 @@ function targetOf(requested: RequestedPartition, topicId: TopicId, options: Read
     lacksZstd,
     readCommitted,
     takesRegions,
+    takesEmptyBatches,
     rack,
     idle: undefined,
   };

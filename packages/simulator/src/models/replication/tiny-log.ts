@@ -26,6 +26,8 @@ const RECORD_BYTES = 2;
  * and value.
  */
 export class TinyLog implements ReplicaLog {
+  /** It matters only to a log with empty batches, which a model never has. */
+  readonly generation = 0;
   readonly topicId: TopicId;
   readonly topicName: string;
   readonly partition: number;
