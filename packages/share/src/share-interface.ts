@@ -147,7 +147,7 @@ export interface SharePartitionStatus extends TopicIdPartition {
   /** How many of the available records are suspects. */
   readonly suspects: number;
   readonly stall: StallCause | undefined;
-  /** Why the last attempt to write dead letters failed. */
+  /** Why the last attempt to write dead letters failed, or is late. */
   readonly deadLetterError: string | undefined;
   held(): HeldRange[];
 }

@@ -1,19 +1,35 @@
-import { type ErrorCode, Errors, errorInfo, type StreamAcceptor, type TopicId } from '@moldau/core';
+import {
+  type ErrorCode,
+  Errors,
+  errorInfo,
+  type NodeId,
+  type Offset,
+  type StreamAcceptor,
+  type TopicId,
+} from '@moldau/core';
 import { ACCEPTS_DEAD_LETTERS, deadLetterNameError, nodeSetting, peerAddress, ResourceType } from '@moldau/metadata';
+import type { Partition } from '@moldau/replication';
 import { call, methods, serveUnary } from '@moldau/rpc';
 import { shareError } from '../share-error.ts';
 import type { ShareHost } from '../share-host.ts';
 import type { ShareError } from '../share-interface.ts';
-import type { DeadLetterSink } from './dead-letter-writer.ts';
+import type { AppendListener, DeadLetterSink } from './dead-letter-writer.ts';
 
 type Done = (error?: ShareError) => void;
 
 const APPEND_TIMEOUT_MS = 5000;
-const CALL_TIMEOUT_MS = APPEND_TIMEOUT_MS + 1000;
+/** How often an append that has no result yet is reported, and checked for a change of leader. */
+const CHECK_MS = 5000;
+const COMMIT_POLL_MS = 100;
+/** A last resort for a connection that has failed unnoticed. */
+const CALL_TIMEOUT_MS = 10 * 60_000;
 
 /**
  * Appends dead letters at the leader of their partition. No ACL applies to them, so each append requires a topic whose
  * name and config allow it.
+ *
+ * The appends are not idempotent, and each copy of a batch would make a slow disk slower. So a batch that is in the log
+ * does not fail for being late. Its append lasts until it is committed, or the leader or the connection is lost.
  */
 export class DeadLetterTopics implements DeadLetterSink {
   readonly #host: ShareHost;
@@ -35,33 +51,61 @@ export class DeadLetterTopics implements DeadLetterSink {
     });
   }
 
-  append(topicName: string, sourcePartition: number, batch: Buffer, done: Done): void {
-    const pool = this.#host.memory.responses.slow;
-    const { length } = batch;
-    pool.charge(length);
-    this.#send(topicName, sourcePartition, batch, (error) => {
-      pool.release(length);
-      done(error);
-    });
-  }
-
-  #send(topicName: string, sourcePartition: number, batch: Buffer, done: Done): void {
-    const { image, nodeId, transport, clock, timers } = this.#host;
+  append(topicName: string, sourcePartition: number, batch: Buffer, listener: AppendListener): void {
+    const { image, scheduler, memory } = this.#host;
     const topic = image.topicNamed(topicName);
     const error = this.#check(topicName);
-    if (error !== undefined) return done(error);
-    if (topic === undefined) return this.#create(topicName, done);
+    if (error !== undefined) return listener.done(error);
+    if (topic === undefined) return this.#create(topicName, listener.done);
     const { partition, leader } = topic.partitions[sourcePartition % topic.partitions.length]!;
-    const failed = (code: ErrorCode, why: string) => done(shareError(code, `${topicName}-${partition}: ${why}`));
-    const appended: Done = (error) => (error ? failed(error.errorCode, error.errorMessage) : done());
-    if (leader === nodeId) return this.#appendHere(topic.id, partition, batch, appended);
+    const describe = (why: string) => `${topicName}-${partition}: ${why}`;
+    // The charge ends at the first check, so that a stuck partition cannot keep the broker from responding to clients.
+    let charged = batch.length;
+    memory.responses.slow.charge(charged);
+    const release = () => {
+      const bytes = charged;
+      charged = 0;
+      if (bytes > 0) memory.responses.slow.release(bytes);
+    };
+    let sent: { cancel(): void } | undefined;
+    let isDone = false;
+    const finish: Done = (error) => {
+      if (isDone) return;
+      isDone = true;
+      scheduler.cancel(timer);
+      release();
+      listener.done(error && shareError(error.errorCode, describe(error.errorMessage)));
+    };
+    const began = scheduler.now();
+    const expired = () => {
+      const late = `its leader, broker ${leader}, has not committed them yet; check its disk and the in-sync replicas`;
+      const stillLeads = this.#host.image.partition(topic.id, partition)?.leader === leader;
+      if (stillLeads && listener.keepsWaiting(describe(late), scheduler.now() - began)) {
+        timer = scheduler.after(CHECK_MS, { expired });
+        return release();
+      }
+      finish(shareError(stillLeads ? Errors.REQUEST_TIMED_OUT : Errors.NOT_LEADER_OR_FOLLOWER));
+      sent?.cancel();
+    };
+    let timer = scheduler.after(CHECK_MS, { expired });
+    sent = this.#send(leader, { topicId: topic.id, partition, batch }, finish);
+  }
+
+  /** Returns the call, if the leader is another broker. */
+  #send(
+    leader: NodeId,
+    request: { topicId: TopicId; partition: number; batch: Buffer },
+    done: Done,
+  ): { cancel(): void } | undefined {
+    const { image, nodeId, transport, clock, timers } = this.#host;
+    if (leader === nodeId) return void this.#appendHere(request.topicId, request.partition, request.batch, done);
     const address = peerAddress(image.brokers.get(leader));
-    if (address === undefined) return failed(Errors.LEADER_NOT_AVAILABLE, 'the partition has no leader');
+    if (address === undefined) return void done(shareError(Errors.LEADER_NOT_AVAILABLE, 'the partition has no leader'));
     const options = { timeoutMs: CALL_TIMEOUT_MS, clock, timers, traffic: 'data' } as const;
-    call(transport, address, methods.Shares.Append, { topicId: topic.id, partition, batch }, options, (_, response) => {
-      if (response === undefined) failed(Errors.REQUEST_TIMED_OUT, `its leader, broker ${leader}, does not respond`);
-      else if (response.error !== Errors.NONE) failed(response.error as ErrorCode, response.message);
-      else done();
+    return call(transport, address, methods.Shares.Append, request, options, (_, response) => {
+      if (response === undefined)
+        done(shareError(Errors.REQUEST_TIMED_OUT, `its leader, broker ${leader}, does not respond`));
+      else done(response.error === Errors.NONE ? undefined : shareError(response.error as ErrorCode, response.message));
     });
   }
 
@@ -116,8 +160,22 @@ export class DeadLetterTopics implements DeadLetterSink {
     this.#warnIfCompacted(topicId, topic!.name);
     const partitions = [{ topicId, topicName: topic!.name, partition, batches }];
     replicas.append({ acks: -1, timeoutMs: APPEND_TIMEOUT_MS, partitions }, clock.wall(), ([result]) => {
-      const { error, message = errorInfo(error).meaning } = result!;
-      done(error === Errors.NONE ? undefined : shareError(error, message));
+      const { error, message = errorInfo(error).meaning, nextOffset } = result!;
+      const isLate = error === Errors.REQUEST_TIMED_OUT || error === Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND;
+      const replica = replicas.partition(topicId, partition);
+      if (isLate && nextOffset >= 0 && replica?.role.kind === 'leader') this.#whenCommitted(replica, nextOffset, done);
+      else done(error === Errors.NONE ? undefined : shareError(error, message));
     });
+  }
+
+  /** Fails when the leader epoch ends, because the log may be truncated then. */
+  #whenCommitted(replica: Partition, nextOffset: Offset, done: Done): void {
+    const { leaderEpoch } = replica;
+    const expired = () => {
+      if (replica.checkLeader(leaderEpoch) !== Errors.NONE) done(shareError(Errors.NOT_LEADER_OR_FOLLOWER));
+      else if (replica.highWatermark >= nextOffset) done();
+      else this.#host.scheduler.after(COMMIT_POLL_MS, { expired });
+    };
+    expired();
   }
 }

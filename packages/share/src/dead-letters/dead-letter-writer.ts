@@ -19,11 +19,18 @@ import type { StateWriterOptions } from '../state/state-writer.ts';
 import { deadLetter, type FailedRecord } from './dead-letter.ts';
 import { CORRUPT, RecordLookup } from './record-lookup.ts';
 
+export interface AppendListener {
+  /** Has no error once the batch is committed. */
+  readonly done: (error?: ShareError) => void;
+  /** Called every few seconds until `done`. With false, the append fails, although its batch may still be committed. */
+  keepsWaiting(why: string, waitedMs: number): boolean;
+}
+
 export interface DeadLetterSink {
   /** Calls `write` when the broker has the memory for a batch of about this size, possibly at once. */
   whenMemoryAllows(bytes: number, write: () => void): void;
-  /** Appends a batch for a source partition. `done` has no error once it is committed. */
-  append(topicName: string, sourcePartition: number, batch: Buffer, done: (error?: ShareError) => void): void;
+  /** Appends a batch for a source partition. */
+  append(topicName: string, sourcePartition: number, batch: Buffer, listener: AppendListener): void;
 }
 
 export interface DeadLetterOwner {
@@ -41,6 +48,8 @@ const LETTERS_MAX = 512;
 const BATCH_BYTES = 256 * 1024;
 const RETRY_MIN_MS = 100;
 const RETRY_MAX_MS = 2000;
+/** An append that takes this long makes the writer a stopped part. */
+const STOPPED_AFTER_MS = 15_000;
 const TOO_LARGE = 'it is too large for the dead-letter topic';
 
 /**
@@ -49,7 +58,7 @@ const TOO_LARGE = 'it is too large for the dead-letter topic';
  * its letter is committed, however long that takes (Q5).
  */
 export class DeadLetterWriter implements Expiring {
-  /** Why the last attempt failed. */
+  /** Why the last attempt failed, or is late. */
   error: string | undefined;
   readonly #partition: Partition;
   readonly #log: SharedLog;
@@ -139,8 +148,15 @@ export class DeadLetterWriter implements Expiring {
       if (this.#isClosed) return;
       const { batch, count } = this.#encode(failed);
       if (batch === undefined) return this.#load(failed);
-      deadLetters.append(deadLetterTopic, this.#partition.partition, batch, (error) => {
-        if (!this.#isClosed) this.#appended(failed.slice(0, count), error);
+      deadLetters.append(deadLetterTopic, this.#partition.partition, batch, {
+        done: (error) => {
+          if (!this.#isClosed) this.#appended(failed.slice(0, count), error);
+        },
+        keepsWaiting: (why, waitedMs) => {
+          if (this.#isClosed || this.#owner.settings.deadLetterTopic !== deadLetterTopic) return false;
+          this.#report(why, waitedMs >= STOPPED_AFTER_MS);
+          return true;
+        },
       });
     });
   }
@@ -219,14 +235,19 @@ export class DeadLetterWriter implements Expiring {
   }
 
   #retry(error: string | undefined): void {
-    const { scheduler, logger, groupId } = this.#owner;
+    const { scheduler } = this.#owner;
+    // The first attempts fail in normal operation, such as while the broker creates the topic.
+    this.#report(error, this.#retryMs === RETRY_MAX_MS);
+    this.#timer = scheduler.at(instantAfter(scheduler.now(), this.#retryMs), this);
+    this.#retryMs = Math.min(this.#retryMs * 2, RETRY_MAX_MS);
+  }
+
+  #report(error: string | undefined, isStopped: boolean): void {
+    const { logger, groupId } = this.#owner;
     const { topicName, partition } = this.#partition;
     if (error !== undefined && error !== this.error)
       logger.warn(`the dead letters of share group '${groupId}' for ${topicName}-${partition} must wait: ${error}`);
     this.error = error;
-    // The first attempts fail in normal operation, such as while the broker creates the topic.
-    if (error !== undefined && this.#retryMs === RETRY_MAX_MS) this.#status.stopped(error);
-    this.#timer = scheduler.at(instantAfter(scheduler.now(), this.#retryMs), this);
-    this.#retryMs = Math.min(this.#retryMs * 2, RETRY_MAX_MS);
+    if (error !== undefined && isStopped) this.#status.stopped(error);
   }
 }

@@ -190,10 +190,10 @@ export class ShareLeaderActor implements Actor<LeaderInput, LeaderOutput, Leader
       },
       written() {},
     });
-    const append: SharePartitionOwner['deadLetters']['append'] = (_topic, _partition, letters, committed) => {
+    const append: SharePartitionOwner['deadLetters']['append'] = (_topic, _partition, letters, { done }) => {
       const offsetOf = (headers: [string, Buffer | null][]) => Number(new Map(headers).get('__dlq.errors.offset'));
       const offsets = decodeBatch(letters).map(({ headers }) => offsetOf(headers as [string, Buffer | null][]));
-      this.#letters = { offsets, committed };
+      this.#letters = { offsets, committed: done };
       this.#outputs.push({ type: 'letter', offsets });
     };
     return {

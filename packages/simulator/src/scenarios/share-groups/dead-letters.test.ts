@@ -247,3 +247,57 @@ test('a dead-letter writer that keeps failing is a stopped part until it succeed
   cluster.run(3000);
   expect([letters(cluster).length, stoppedParts.list()]).toEqual([1, []]);
 });
+
+describe.each([1, 4])('a dead letter that broker %i is slow to commit', (leader) => {
+  function withUncommittedLetter(): ShareCluster {
+    const cluster = withDeadLetters();
+    const configs = { [ACCEPTS]: 'true', 'min.insync.replicas': '2' };
+    cluster.createTopic({ id: LETTERS, name: 'dlq.jobs', replicas: [leader, 3], configs });
+    cluster.run(100);
+    cluster.broker(leader).log(LETTERS).held = true;
+    reject(cluster);
+    cluster.run(20_000);
+    return cluster;
+  }
+
+  test('is written once, and reported until it is committed', () => {
+    const cluster = withUncommittedLetter();
+    const { stoppedParts, memory } = cluster.broker(1);
+    const log = cluster.broker(leader).log(LETTERS);
+    expect([log.endOffset, cluster.progress(), memory.responses.slow.usedBytes]).toEqual([1, [0, 1], 0]);
+    expect(blockedBy(cluster)).toContain(`broker ${leader}, has not committed`);
+    expect(stoppedParts.list()).toMatchObject([{ part: 'dead-letter writer' }]);
+    log.release();
+    cluster.run(1000);
+    expect([letters(cluster).length, cluster.progress(), stoppedParts.list()]).toEqual([1, [1, 0], []]);
+  });
+
+  test('is discarded once the group has no dead-letter topic', () => {
+    const cluster = withUncommittedLetter();
+    cluster.configure({ 'errors.deadletterqueue.topic.name': null });
+    cluster.run(8000);
+    expect(cluster.progress()).toEqual([1, 0]);
+  });
+
+  test('reaches the next leader', () => {
+    const cluster = withUncommittedLetter();
+    cluster.elect(LETTERS, 0, 3);
+    cluster.broker(leader).log(LETTERS).release();
+    cluster.run(8000);
+    expect([letters(cluster)[0], cluster.progress()]).toMatchObject([{ value: 'job' }, [1, 0]]);
+  });
+
+  test('is written once although the ISR shrinks below its minimum meanwhile', () => {
+    const cluster = withDeadLetters();
+    const configs = { [ACCEPTS]: 'true', 'min.insync.replicas': '2' };
+    cluster.createTopic({ id: LETTERS, name: 'dlq.jobs', replicas: [leader, 3], configs });
+    cluster.run(100);
+    cluster.broker(3).log(LETTERS).held = true;
+    reject(cluster);
+    cluster.run(60_000);
+    expect([cluster.controller.image.partition(LETTERS, 0)!.isr, cluster.progress()]).toEqual([[leader], [0, 1]]);
+    cluster.broker(3).log(LETTERS).release();
+    cluster.run(10_000);
+    expect([letters(cluster).length, cluster.progress()]).toEqual([1, [1, 0]]);
+  });
+});
