@@ -116,6 +116,20 @@ test('within a transaction, the producer rejects a nested one, a plain send, and
   expect(await read(client, 'orders', 1)).toEqual(['within']);
 });
 
+test('a transaction that is begun after the function of another has returned is not nested', async () => {
+  await using cluster = await startCluster({ brokers: 1 });
+  const client = await cluster.client();
+  await client.admin.createTopic({ name: 'orders' });
+  const producer = client.producer({ transactionalId: 'shop-1' });
+  const next = Promise.withResolvers<unknown>();
+  await producer.transaction((tx) => {
+    tx.send({ topic: 'orders', value: 'first' });
+    setImmediate(() => next.resolve(producer.transaction((tx) => tx.send({ topic: 'orders', value: 'second' }))));
+  });
+  await next.promise;
+  expect(await read(client, 'orders', 2)).toEqual(['first', 'second']);
+});
+
 test.each([
   ['from outside', false],
   ['within it', true],

@@ -173,6 +173,11 @@ export class OpenTransaction implements LibraryTransaction {
     }
   }
 
+  /** Whether its function has returned, failed or been given up. */
+  get hasEnded(): boolean {
+    return this.#hasEnded;
+  }
+
   end(): void {
     this.#hasEnded = true;
   }

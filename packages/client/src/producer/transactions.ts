@@ -178,9 +178,9 @@ export class Transactions {
     this.#within.disable(); // Before Node 24, each enabled storage slows down every promise of the process.
   }
 
+  /** Whether the caller was started by a transaction's function that is still running, and so may wait for it. */
   get #isWithinOpen(): boolean {
-    const transaction = this.#within.getStore();
-    return transaction !== undefined && transaction === this.#open;
+    return this.#within.getStore()?.hasEnded === false;
   }
 
   async #run<Result>(
