@@ -1,3 +1,4 @@
+import { sleep } from '@moldau/core';
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '../cluster.ts';
 import type { Consumer, ConsumerOptions } from '../consumer.ts';
@@ -131,4 +132,19 @@ test('run waits for its running handlers before it throws the error of another t
   expect(next!.offset).toBe(1);
   await world.settle(consumer.close());
   expect(groups.committed.get('river-0')).toBe(1);
+});
+
+test('with ordering by key, the backlog of one partition does not delay another', async () => {
+  const { world, write, join } = startRiver();
+  await write(0, 1000);
+  const handled = [0, 0];
+  const handle = async ({ partition }: ConsumerRecord) => {
+    await sleep(world.ports, 50);
+    handled[partition]!++;
+  };
+  void join().run({ concurrency: 2, by: 'key', handle });
+  await world.until(() => handled[0]! > 0);
+  await write(1, 6);
+  await world.until(() => handled[1] === 6);
+  expect(handled[0]).toBeLessThan(100);
 });

@@ -1,4 +1,4 @@
-import { partitionName } from '@moldau/core';
+import { getOrCreate, partitionName } from '@moldau/core';
 import { Fifo } from '../producer/fifo.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
 import type { Intake } from './consumer-contract.ts';
@@ -61,8 +61,10 @@ export class ParallelRun implements Intake {
   readonly #options: ParallelRunOptions;
   readonly #backlogs: Backlogs;
   readonly #queues = new Map<QueueKey, OrderedQueue>();
-  /** The queues whose next record can start, because none of their records is being handled. */
-  readonly #ready = new Fifo<OrderedQueue>();
+  /** Each partition's queues whose next record can start, because none of their records is being handled. */
+  readonly #readyOf = new Map<PartitionBacklog, Fifo<OrderedQueue>>();
+  /** Those that are not empty. They start one record each in rotation, so that no backlog delays another partition. */
+  readonly #ready = new Fifo<Fifo<OrderedQueue>>();
   /** Queues of paused partitions. */
   #paused: OrderedQueue[] = [];
   readonly #failing = new AbortController();
@@ -174,13 +176,17 @@ export class ParallelRun implements Intake {
   }
 
   #markReady(queue: OrderedQueue): void {
-    this.#ready.push(queue);
+    const queues = getOrCreate(this.#readyOf, queue.backlog, () => new Fifo<OrderedQueue>());
+    if (queues.length === 0) this.#ready.push(queues);
+    queues.push(queue);
     queue.backlog.ready++;
   }
 
   #start(): void {
     while (this.#inProgress.size < this.#options.concurrency && this.#ready.length > 0 && !this.#isEnding) {
-      const queue = this.#ready.shift()!;
+      const queues = this.#ready.shift()!;
+      const queue = queues.shift()!;
+      if (queues.length > 0) this.#ready.push(queues);
       queue.backlog.ready--;
       if (this.#source.isPaused(queue.records.first!.record)) this.#paused.push(queue);
       else void this.#handleNext(queue);
