@@ -104,6 +104,7 @@ export {
   changeFromRecord,
   changePartition,
   changeToRecord,
+  isLeaderlessOn,
   type MoveReason,
   type PartitionChange,
   type PartitionRegistration,

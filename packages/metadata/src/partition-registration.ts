@@ -1,4 +1,12 @@
-import { type LeaderEpoch, type NodeId, type PartitionEpoch, type TopicId, type Uuid, ZERO_UUID } from '@moldau/core';
+import {
+  type LeaderEpoch,
+  NO_LEADER,
+  type NodeId,
+  type PartitionEpoch,
+  type TopicId,
+  type Uuid,
+  ZERO_UUID,
+} from '@moldau/core';
 import type { MetadataRecordOf } from '@moldau/kafka-protocol';
 import { internedNodes } from './interned-nodes.ts';
 import { type MirrorPartition, mirrorPartitionFromRecord, mirrorPartitionToRecord } from './mirror-partition.ts';
@@ -65,6 +73,14 @@ export function changePartition(previous: PartitionRegistration, change: Partiti
     leaderEpoch: (previous.leaderEpoch + (startsEpoch ? 1 : 0)) as LeaderEpoch,
     partitionEpoch: (previous.partitionEpoch + 1) as PartitionEpoch,
   };
+}
+
+/**
+ * Whether the partition has no leader, although this broker was among the last that had all its records. Whatever keeps
+ * such a replica from leading, the broker has not recovered. Any other replica can only wait for these.
+ */
+export function isLeaderlessOn({ leader, elr, lastKnownElr }: PartitionRegistration, id: NodeId): boolean {
+  return leader === NO_LEADER && (elr.includes(id) || lastKnownElr.includes(id));
 }
 
 export function partitionFromRecord(record: PartitionRecord): PartitionRegistration {

@@ -1,5 +1,5 @@
 // Rolls real nodes that run in this process. They share a host.
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
@@ -51,22 +51,50 @@ test('a command for a whole host runs once for all its nodes', async () => {
   expect([readFileSync(runs, 'utf8'), (await describeNode(1)).maintenance]).toEqual(['127.0.0.1\n', undefined]);
 });
 
-test('a roll fails when a node returns without one of its log directories', async () => {
-  const [dropped, runs, done] = ['dropped', 'began', 'ended'].map((name) => join(cluster.directory, name));
-  const start = (dirs: string) => cluster.startReady([2], { ...cluster.seeds(1), ...BROKER, 'log.dirs': dirs });
-  const home = join(cluster.directory, '2');
-  await cluster.stop(2);
-  await start(`${home},${dropped}`);
-  await client.admin.createTopic({ name: 'single', assignment: [[2], [2], [2], [2]] });
-  await client.producer().sendMany([0, 1, 2, 3].map((partition) => ({ topic: 'single', partition, value: 'a' })));
+/** Rolls node 2, which returns as `start` has it. */
+async function rollWith(start: () => Promise<unknown>, ...words: string[]) {
+  const [runs, done] = [join(cluster.directory, 'began'), join(cluster.directory, 'ended')];
+  for (const file of [runs, done]) rmSync(file, { force: true });
   const exec = `echo {id} > ${runs}; while [ -e ${runs} -a ! -e ${done} ]; do sleep 0.1; done`;
-  const rolling = roll('2', '--exec', exec, '--timeout', '10s');
-  await until('the command runs', () => existsSync(runs!));
+  const rolling = roll('2', '--exec', exec, '--timeout', '10s', ...words);
+  await until('the command runs', () => existsSync(runs));
   await cluster.stop(2);
-  await start(home);
-  writeFileSync(done!, '');
-  expect(await rolling).toMatchObject({ code: 1, stderr: expect.stringContaining('in an offline log directory') });
-  await client.admin.deleteTopics(['single']);
+  await start();
+  writeFileSync(done, '');
+  return rolling;
+}
+
+const startWith = (...names: string[]) => {
+  const dirs = ['2', ...names].map((name) => join(cluster.directory, name)).join();
+  return cluster.startReady([2], { ...cluster.seeds(1), ...BROKER, 'log.dirs': dirs });
+};
+
+async function fillSecondDirectory(name: string): Promise<void> {
+  await cluster.stop(2);
+  await startWith(name);
+  await client.admin.createTopic({ name, assignment: [[2], [2], [2], [2]] });
+  await client.producer().sendMany([0, 1, 2, 3].map((partition) => ({ topic: name, partition, value: 'a' })));
+}
+
+test('a roll fails for as long as a partition lacks the leader that it had before the roll', async () => {
+  await fillSecondDirectory('emptied');
+  const startEmptied = () => {
+    rmSync(join(cluster.directory, 'emptied'), { recursive: true });
+    mkdirSync(join(cluster.directory, 'emptied'));
+    return startWith('emptied');
+  };
+  const failure = { code: 1, stderr: expect.stringContaining('without a leader') };
+  expect(await rollWith(startEmptied)).toMatchObject(failure);
+  expect(await rollWith(() => startWith('emptied'))).toMatchObject(failure);
+  expect(await rollWith(() => startWith('emptied'), '--from-start')).toMatchObject({ code: 0 });
+  await client.admin.deleteTopics(['emptied']);
+});
+
+test('a roll fails when a node returns without one of its log directories', async () => {
+  await fillSecondDirectory('dropped');
+  const stderr = expect.stringContaining('in an offline log directory');
+  expect(await rollWith(() => startWith())).toMatchObject({ code: 1, stderr });
+  await client.admin.deleteTopics(['dropped']);
 });
 
 test('a command for a whole host does not run while another node there must not stop', async () => {

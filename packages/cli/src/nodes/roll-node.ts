@@ -5,6 +5,7 @@ import { formatDuration } from '../terminal/parse-duration.ts';
 import { printNotice } from '../terminal/print.ts';
 import { awaitHandover } from './await-handover.ts';
 import type { RestartMethod } from './restart-methods.ts';
+import type { Outages, RollProgress } from './roll-progress.ts';
 import { currentNodes, type WaitOptions, waitFor } from './watch-nodes.ts';
 
 const CONTINUE = 'run the same command again to continue the roll';
@@ -35,6 +36,7 @@ export async function rollNode(
   cluster: Cluster,
   id: number,
   method: RestartMethod,
+  progress: Pick<RollProgress, 'outagesBefore'>,
   wait: WaitOptions,
 ): Promise<number[]> {
   const requested = new Set([id]);
@@ -44,6 +46,8 @@ export async function rollNode(
     const nodes = await currentNodes(cluster);
     const before = nodes.get(id);
     if (before === undefined) throw new CommandFailure('failed', `node ${id} has left the cluster; ${CONTINUE}`);
+    const stopping = [...requested].flatMap((each) => nodes.get(each) ?? []);
+    const outages = new Map(stopping.map((node) => [node.id, progress.outagesBefore(node)]));
     const started = performance.now();
     printNotice(`restarting node ${id}`);
     await restartInTime(before, method, wait);
@@ -55,18 +59,28 @@ export async function rollNode(
       if (node.state === 'down') return `node ${node.id} is down`;
       if (hasRestarted(former, node, started)) restarted.add(node.id);
       else if (node.id === id) return `node ${id} has not restarted yet`;
-      if (node.offlineReplicas > 0)
-        return `node ${node.id} has ${node.offlineReplicas} of its replicas in an offline log directory, as moldau logdirs shows`;
-      return node.state === 'active' ? undefined : `node ${node.id} has not caught up yet`;
+      if (node.state !== 'active') return `node ${node.id} has not caught up yet`;
+      return newOutage(node, outages.get(node.id)!);
     };
-    for (const former of [...requested].flatMap((each) => nodes.get(each) ?? []))
-      await waitFor(() => pending(former), wait, `repair it, and ${CONTINUE}`);
+    for (const former of stopping) await waitFor(() => pending(former), wait, `repair it, and ${CONTINUE}`);
     for (const each of requested.difference(restarted)) await withdrawRequest(cluster, each);
     return [...restarted];
   } catch (error) {
     await Promise.all([...requested].map((each) => withdrawRequest(cluster, each)));
     throw error;
   }
+}
+
+/** What the restart has left out of service, whatever the cause. The state `active` covers the replicas that can catch up. */
+function newOutage(
+  { id, offlineReplicas, leaderlessPartitions }: NodeDescription,
+  before: Outages,
+): string | undefined {
+  if (offlineReplicas > before.offlineReplicas)
+    return `node ${id} has ${offlineReplicas} of its replicas in an offline log directory, as moldau logdirs shows`;
+  if (leaderlessPartitions > before.leaderlessPartitions)
+    return `node ${id} has left ${leaderlessPartitions} of its partitions without a leader, as moldau doctor shows`;
+  return undefined;
 }
 
 /** Adds the nodes that the restart may stop too to `requested`, and waits until all of them may stop at once. */

@@ -38,6 +38,11 @@ export interface NodeDescription {
   readonly hasSupersededDirectory: boolean;
   /** The number of its replicas that are in an offline log directory. A controller of version 0.2.0 reports 0. */
   readonly offlineReplicas: number;
+  /**
+   * The number of partitions without a leader of which it was among the last in-sync replicas. A controller of version
+   * 0.2.0 reports 0.
+   */
+  readonly leaderlessPartitions: number;
   /** Changes whenever the node starts. It is an empty string for a controller that is not registered. */
   readonly incarnationId: string;
   /** The number of replicas that are assigned to the node. */

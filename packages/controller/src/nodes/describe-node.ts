@@ -1,5 +1,5 @@
 import type { NodeId } from '@moldau/core';
-import { goalsOf, isSuperseded, mayReceiveReplicas } from '@moldau/metadata';
+import { goalsOf, isLeaderlessOn, isSuperseded, mayReceiveReplicas } from '@moldau/metadata';
 import { messages } from '@moldau/rpc';
 import type { ClusterNodes } from './cluster-nodes.ts';
 
@@ -21,6 +21,7 @@ export function describeNode(nodes: ClusterNodes, id: NodeId): messages.client.N
     replicas: image.loadOf(id).replicas,
     leaders: [...image.partitionsOn(id)].filter(({ leader }) => leader === id).length,
     offlineReplicas: [...image.partitionsOn(id)].filter(({ offline }) => offline.includes(id)).length,
+    leaderlessPartitions: [...image.partitionsOn(id)].filter((partition) => isLeaderlessOn(partition, id)).length,
     cordoned: !mayReceiveReplicas(image, id),
     drained,
     maintenance: maintenance && {

@@ -2468,6 +2468,8 @@ export interface NodeState {
   hasSupersededDirectory: boolean;
   /** those of its replicas that are in an offline log directory */
   offlineReplicas: number;
+  /** those without a leader of which it was among the last in-sync replicas */
+  leaderlessPartitions: number;
 }
 export const NodeState = message<NodeState>('NodeState', [
   [1, 'id', 'int32'],
@@ -2492,6 +2494,7 @@ export const NodeState = message<NodeState>('NodeState', [
   [20, 'hasDroppedBrokerRole', 'bool'],
   [21, 'hasSupersededDirectory', 'bool'],
   [22, 'offlineReplicas', 'int32'],
+  [23, 'leaderlessPartitions', 'int32'],
 ]);
 
 export interface DescribeNodesResponse {

@@ -5,6 +5,7 @@ import { RolloutReadiness } from './rollout-readiness.ts';
 
 const key = { nodeId: 3 as NodeId, directoryId: 'new' as Uuid };
 const voter = (id: number, directoryId = 'old') => ({ id, directoryId });
+const leaderless = { leader: -1, isr: [], elr: [], lastKnownElr: [], adding: [], offline: [] };
 
 /** The parts of an image that the probe reads. */
 function imageWith(partitions: object[], voters?: object[]) {
@@ -14,7 +15,7 @@ function imageWith(partitions: object[], voters?: object[]) {
 
 test('a node is ready once it is in its ISRs, and stays ready', () => {
   const web = { leader: 1, isr: [1, 2], adding: [], offline: [] };
-  const exempt = [{ leader: -1, isr: [] }, { adding: [3] }].map((part) => ({ ...web, ...part }));
+  const exempt = [{ ...leaderless, elr: [1] }, { adding: [3] }].map((part) => ({ ...web, ...part }));
   const { rollout } = imageWith([web, ...exempt]);
   expect([rollout.obstacle(false), rollout.obstacle(true)]).toEqual([
     'the node is starting',
@@ -47,6 +48,14 @@ test('a node that starts with an offline replica is not ready before it has copi
 });
 
 test('a node is not ready while it has the only copy of a partition offline', () => {
-  const { rollout } = imageWith([{ leader: -1, isr: [3], adding: [], offline: [3] }]);
+  const { rollout } = imageWith([{ ...leaderless, elr: [3], offline: [3] }]);
   expect(rollout.obstacle(true)).toContain('offline log directory');
+});
+
+test.each([{ lastKnownElr: [3] }, { elr: [1, 3] }])('a node is not ready before %j has a leader again', (state) => {
+  const web = { ...leaderless, ...state };
+  const { rollout } = imageWith([web]);
+  expect(rollout.obstacle(true)).toContain("1 of the node's partitions have no leader");
+  Object.assign(web, { leader: 3, isr: [3] });
+  expect(rollout.obstacle(true)).toBeUndefined();
 });

@@ -1,5 +1,5 @@
 import { NO_LEADER, type NodeId, type Uuid } from '@moldau/core';
-import { type ClusterImage, hasDroppedBrokerRole } from '@moldau/metadata';
+import { type ClusterImage, hasDroppedBrokerRole, isLeaderlessOn } from '@moldau/metadata';
 
 /**
  * Decides when a rollout may continue with the next node. The result never reverts, because a probe that followed the
@@ -25,7 +25,8 @@ export class RolloutReadiness {
   /** What this node still lacks, or undefined. `isCurrent` says that it is ready and its image is up to date. */
   obstacle(isCurrent: boolean): string | undefined {
     if (this.#hasCaughtUp) return undefined;
-    const obstacle = isCurrent ? (this.#missingReplicas() ?? this.#missingVote()) : 'the node is starting';
+    if (!isCurrent) return 'the node is starting';
+    const obstacle = this.#missingReplicas() ?? this.#missingLeaders() ?? this.#missingVote();
     this.#hasCaughtUp = obstacle === undefined;
     return obstacle;
   }
@@ -43,6 +44,13 @@ export class RolloutReadiness {
       ({ leader, isr, adding }) => leader !== NO_LEADER && ![...isr, ...adding].includes(nodeId),
     );
     return behind.length === 0 ? undefined : `the node is not yet in the ISR of ${behind.length} of its partitions`;
+  }
+
+  /** An earlier start may have caused it. That counts too, or a second restart would let the rollout continue. */
+  #missingLeaders(): string | undefined {
+    const { nodeId } = this.#key;
+    const { length } = [...this.#image.partitionsOn(nodeId)].filter((partition) => isLeaderlessOn(partition, nodeId));
+    return length === 0 ? undefined : `${length} of the node's partitions have no leader; see moldau doctor`;
   }
 
   #missingVote(): string | undefined {

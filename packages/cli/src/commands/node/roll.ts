@@ -25,6 +25,8 @@ export const options = {
 export const help: Help = {
   positionals: { ids: 'Restart only these nodes' },
   notes: [
+    'The roll stops at a node that returns with more offline replicas or partitions without a leader than it had, also ' +
+      'when you repeat the command. `--from-start` accepts those that a running node has by then.',
     '`--json` prints `{ restarted, skipped, gone }`. Each restarted node has `id` and `ms`. `skipped` has the ids ' +
       'that an earlier run restarted, and `gone` those that the roll leaves out.',
   ],
@@ -60,7 +62,7 @@ export async function run(args: Arguments<typeof options, { readonly ids?: reado
   const remaining = () => wanted.filter(({ id }) => !progress.restarted.includes(id));
   for (let next = nextToRoll(remaining()); next !== undefined; next = await nextOf(cluster, remaining())) {
     const started = performance.now();
-    const ids = await rollNode(cluster, next.id, method, { timeoutMs, signal: interruption.signal });
+    const ids = await rollNode(cluster, next.id, method, progress, { timeoutMs, signal: interruption.signal });
     const ms = Math.round(performance.now() - started);
     for (const id of ids) {
       progress.add(id);
