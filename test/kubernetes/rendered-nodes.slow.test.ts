@@ -166,6 +166,21 @@ describe.skipIf(helm === undefined || !isWanted)('the settings of the Helm chart
     expect(await pods.exec(1, ['consume', 'early', '--from-beginning', '--max-messages', '1'])).toContain('kept');
   });
 
+  test('a reinstallation removes a volume that has been emptied as the Job advises', async () => {
+    await using pods = await LocalPods.create();
+    const [two, one] = await Promise.all([2, 1].map((volumes) => render({ replicas: 1, persistence: { volumes } })));
+    await pods.start(two!, 0);
+    const [home, second] = (await pods.exec(0, ['logdirs', '--broker', '0'])).match(/\/\S+\/data/g)!;
+    const moveTo = (path: string) => pods.exec(0, ['logdirs', 'move', 'early-0', '--broker=0', '--to', path, '--wait']);
+    await pods.exec(0, ['topics', 'create', 'early', '--partitions', '1']);
+    await moveTo(second!);
+    await pods.exec(0, ['produce', 'early'], 'kept\n');
+    await expect(pods.resize(one!, two)).rejects.toThrow('first empty');
+    await moveTo(home!);
+    await pods.start(one!, 0);
+    expect(await pods.exec(0, ['consume', 'early', '--from-beginning', '--max-messages', '1'])).toContain('kept');
+  });
+
   test('with client certificates, the HTTP port serves their holders and the probes', async () => {
     await using pods = await LocalPods.create(secrets);
     await pods.start(await render({ replicas: 1, tls: { ...tls, clientAuth: 'required' } }), 0);

@@ -175,6 +175,8 @@ describe.skipIf(helm === undefined)('the Helm chart', () => {
     [{ fullnameOverride: 'kafka' }, {}, 'from kafka to moldau'],
     [{}, { clusterDomain: 'example.test' }, 'keep the former clusterDomain'],
     [{ persistence: { volumes: 2 } }, {}, 'persistence.volumes from 2 to 1'],
+    [{ persistence: { volumes: 3 } }, { tls }, 'first empty /var/lib/moldau-1/data and /var/lib/moldau-2/data'],
+    [{}, { persistence: { volumes: 2 } }, 'from 1 to 2, which a rolling update cannot do'],
     [{ global: { storageClass: 'fast' } }, {}, 'set persistence.storageClass=fast'],
     [{}, { persistence: { storageClass: 'fast' } }, 'and remove persistence.storageClass'],
     [{}, { tieredStorage: { ...store, truststore: { existingSecret: 'ca' } } }, 'would reject the new settings'],

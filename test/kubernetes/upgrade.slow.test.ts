@@ -1,6 +1,6 @@
 // Upgrades of a release that the chart of the latest release has installed.
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -36,6 +36,44 @@ function immutableFields(release: Release): object {
   return { statefulSet, services: services.map(({ metadata, spec }) => [metadata.name, spec.clusterIP]) };
 }
 
+/** A pod with its settings, but without the script that writes them and the way in which both reach it. */
+function podOf(release: Release): object {
+  const { metadata, spec } = release.pod;
+  const annotations = Object.entries(metadata.annotations).filter(([name]) => !/^(checksum|moldau)\//.test(name));
+  const volumes = spec.volumes.filter(({ name }: Manifest) => name !== 'chart');
+  const { 'write-settings.mjs': _, replicas: __, storageClass: ___, ...files } = release.chartFiles();
+  return { metadata: { ...metadata, annotations }, spec: { ...spec, volumes }, files };
+}
+
+/** Renders the upgrade as `helm upgrade` does, which sees the installed objects. */
+async function upgradeFrom(installed: Release, values: object, status = {}): Promise<Release> {
+  using api = await apiServer({ ...installed.get('StatefulSet'), status }, installed.get('ConfigMap'));
+  return await render(values, '--is-upgrade', ...api.options);
+}
+
+/** The settings with which a pod of this template starts while `release` is installed, in an image of this version. */
+function settingsOf(pod: Manifest, release: Release, version: string): string {
+  const root = mkdtempSync(join(scratch, 'pod-'));
+  writeFileSync(join(root, 'moldau'), `#!/bin/sh\necho 'moldau ${version} (9f8fedd2c1a4)'`, { mode: 0o755 });
+  return release.writeSettings(root, { POD_NAME: 'moldau-0', PATH: root }, {}, pod).server.replaceAll(root, '');
+}
+
+const changed = { image: { tag: 'next' }, allowFounding: false, config: { 'num.partitions': 7 } };
+
+describe.skipIf(helm === undefined)('a pod that restarts before the rollout reaches it', () => {
+  test('keeps the settings of its revision', async () => {
+    const [before, after] = await Promise.all([render(), render(changed)]);
+    expect(settingsOf(before.pod, after, '0.2.0')).toBe(settingsOf(before.pod, before, '0.2.0'));
+    expect(settingsOf(after.pod, after, '0.3.0')).toMatch(/founding=never.*num.partitions=7/s);
+  });
+
+  test('follows allowFounding if its image can, and the Job rejects it for an image that cannot', async () => {
+    const [before, after] = await Promise.all([render(), render(changed)]);
+    expect(settingsOf(before.pod, after, '0.3.0')).toContain('founding=never');
+    expect(settingsOf(after.job.spec.template, after, '0.2.0')).toContain('founding=never');
+  });
+});
+
 describe.skipIf(helm === undefined)('a release of the former chart', () => {
   beforeAll(() => {
     const input = execFileSync('git', ['archive', RELEASES[12], 'deploy/helm'], { cwd: join(CHART, '../../..') });
@@ -64,10 +102,33 @@ describe.skipIf(helm === undefined)('a release of the former chart', () => {
       persistence: { storageClass: 'slow' },
       image: { repository: 'b.example/moldau' },
     },
-  ])('keeps its immutable fields and its pods (%#)', async (values) => {
+  ])('keeps its immutable fields and the settings of its pods (%#)', async (values) => {
     const [before, after] = [await install(values), await render(values)];
     expect(immutableFields(after)).toEqual(immutableFields(before));
-    expect(after.pod).toEqual(before.pod);
+    expect(podOf(after)).toEqual(podOf(before));
+  });
+
+  test('keeps the settings of its pods until a rollout has replaced them all', async () => {
+    const before = await install({});
+    const first = await upgradeFrom(before, changed);
+    const second = await upgradeFrom(first, changed, { currentRevision: 'a', updateRevision: 'b' });
+    for (const release of [first, second])
+      expect(settingsOf(before.pod, release, '0.2.0')).toBe(settingsOf(before.pod, before, '0.2.0'));
+    const third = await upgradeFrom(second, changed, { currentRevision: 'b', updateRevision: 'b' });
+    expect(third.get('ConfigMap')).toEqual((await render(changed)).get('ConfigMap'));
+  });
+
+  test('compares the next upgrade with the new settings, although its pods keep the former ones', async () => {
+    const values = { clusterDomain: 'example.test' };
+    const forced = await upgradeFrom(await install({}), values);
+    await using pods = await LocalPods.create();
+    await expect(pods.resize(await render(), forced)).rejects.toThrow('keep the former clusterDomain');
+  });
+
+  test('rejects another size of the claims before the Job can decommission a node', async () => {
+    const before = await install({ replicas: 4 });
+    await expect(upgradeFrom(before, { persistence: { size: '40Gi' } })).rejects.toThrow('set it to "20Gi"');
+    expect((await upgradeFrom(before, { persistence: { size: '20480Mi' } })).get('StatefulSet').spec.replicas).toBe(3);
   });
 
   test('upgrades with --reuse-values, which keeps the former defaults', async () => {
@@ -75,7 +136,8 @@ describe.skipIf(helm === undefined)('a release of the former chart', () => {
     cpSync(CHART, chart, { recursive: true });
     cpSync(join(FORMER, 'values.yaml'), join(chart, 'values.yaml'));
     const after = parseRelease(await renderChart(chart, formerFeatures));
-    expect(after.get('StatefulSet').spec).toEqual((await install(formerFeatures)).get('StatefulSet').spec);
+    const specOf = (release: Release) => ({ ...release.get('StatefulSet').spec, template: podOf(release) });
+    expect(specOf(after)).toEqual(specOf(await install(formerFeatures)));
   });
 
   test.each([

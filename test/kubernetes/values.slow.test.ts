@@ -135,6 +135,7 @@ describe.skipIf(helm === undefined)('the values of the Helm chart', () => {
     { tieredStorage: { proxy: { url: 'none' } } },
     { tieredStorage: { url, proxy: { url: 'http://[2001:db8::1]:3128/' } } },
     { resources: { requests: { cpu: 0.5, memory: 1e9 }, limits: { cpu: '2', memory: '1.5G' } } },
+    { resources: { requests: { cpu: '700m', memory: '2048Mi' }, limits: { cpu: 0.7, memory: 2147483648 } } },
   ])('accept %j', async (values) => {
     const text = await renderText(values);
     expect(text).toContain('kind: StatefulSet');
@@ -208,6 +209,8 @@ describe.skipIf(helm === undefined)('the values of the Helm chart', () => {
     [{ persistence: { size: 100 } }, 'write a size such as 100Gi'],
     [{ resources: { limits: { memory: '4GB' } } }, 'write 4Gi'],
     [{ resources: { requests: { memory: '512m' } } }, 'write 512Mi'],
+    [{ resources: { requests: { memory: '4Gi' } } }, 'resources.requests.memory is 4Gi, but its limit is 2Gi'],
+    [{ resources: { requests: { cpu: 1.5 }, limits: { cpu: '900m' } } }, 'but its limit is 900m'],
     [{ resources: { requests: { cpu: '2 cores' } } }, 'such as 2 or 500m'],
     [{ tieredStorage: { url, endpoint: 'minio:9000' } }, 'write http://minio:9000, or https://minio:9000 if'],
     [{ tieredStorage: { url, proxy: { url: 'squid:3128' } } }, 'write http://squid:3128'],

@@ -32,6 +32,7 @@ config: {}
 persistence:
   # The number of volumes of each pod. Each has this size, and is one log directory.
   # Pod N has the claims data-moldau-N, which is its home directory, data-1-moldau-N, and so on. A reinstallation can add volumes.
+  # It can remove only volumes from which you have moved all replicas.
   volumes: 1
   # To enlarge a volume, edit its claim and leave this value as it is.
   size: 20Gi

@@ -13,8 +13,11 @@ const resources = (groupVersion: string, ...kinds: string[]) => ({
   resources: kinds.map((kind) => ({ kind, name: `${kind.toLowerCase()}s`, namespaced: true, verbs: ['get'] })),
 });
 
-/** Serves the little that Helm's `lookup` needs to find an installed StatefulSet. `options` direct Helm to it. */
-export async function apiServer(installed?: Manifest): Promise<{ options: string[] } & Disposable> {
+/** Serves the little that Helm's `lookup` needs to find an installed StatefulSet and its ConfigMap. `options` direct Helm to it. */
+export async function apiServer(
+  installed?: Manifest,
+  configMap?: Manifest,
+): Promise<{ options: string[] } & Disposable> {
   const responses: Record<string, object | undefined> = {
     '/version': { major: '1', minor: '34', gitVersion: 'v1.34.0' },
     '/api': { kind: 'APIVersions', versions: ['v1'] },
@@ -23,6 +26,7 @@ export async function apiServer(installed?: Manifest): Promise<{ options: string
     '/apis/policy/v1': resources('policy/v1', 'PodDisruptionBudget'),
     '/apis/apps/v1': resources('apps/v1', 'StatefulSet'),
     '/apis/apps/v1/namespaces/streams/statefulsets/moldau': installed,
+    '/api/v1/namespaces/streams/configmaps/moldau': configMap,
   };
   const server = createServer((request, response) => {
     const body = responses[request.url!.split('?')[0]!];

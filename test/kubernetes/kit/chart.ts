@@ -73,6 +73,19 @@ export class Release {
     return this.manifests.find(({ kind }) => kind === 'Job')!;
   }
 
+  /** The files that the kubelet mounts in `/etc/moldau/chart`. `pod` may be the template of another revision. */
+  chartFiles(pod = this.pod): Record<string, string> {
+    const volume = pod.spec.volumes.find(({ name }: Manifest) => name === 'chart');
+    const files: Record<string, string> = {};
+    for (const { configMap, downwardAPI } of volume.projected?.sources ?? [volume]) {
+      const data = configMap && this.get('ConfigMap', configMap.name).data;
+      if (configMap && !configMap.items) Object.assign(files, data);
+      for (const { path, key, fieldRef } of (configMap ?? downwardAPI).items ?? [])
+        files[path] = data?.[key] ?? pod.metadata.annotations[/'(.*)'/.exec(fieldRef.fieldPath)![1]!];
+    }
+    return files;
+  }
+
   /**
    * Does in `directory` what a container does before its node starts, and returns the settings files. The paths of the
    * container move below `directory`, where `secrets` become files in `etc/moldau`.
@@ -81,6 +94,7 @@ export class Release {
     directory: string,
     env: Readonly<Record<string, string>>,
     secrets: Readonly<Record<string, string>> = {},
+    pod = this.pod,
   ): { server: string; client: string } {
     for (const [path, contents] of Object.entries(secrets)) {
       mkdirSync(dirname(join(directory, 'etc/moldau', path)), { recursive: true });
@@ -88,9 +102,10 @@ export class Release {
     }
     const chart = join(directory, 'etc/moldau/chart');
     mkdirSync(chart, { recursive: true });
-    for (const [name, text] of Object.entries<string>(this.get('ConfigMap', this.job.metadata.name).data))
+    for (const [name, text] of Object.entries(this.chartFiles(pod)))
       writeFileSync(join(chart, name), text.replace(/(?<=[",])\/(?:etc|var\/lib)\/moldau/g, `${directory}$&`));
-    execFileSync(process.execPath, [join(chart, 'write-settings.mjs'), directory], { env, stdio: 'pipe' });
+    const flags = /write-settings\.mjs \S+ (.*?)&&/.exec(pod.spec.containers[0].command[2])![1]!.match(/\S+/g) ?? [];
+    execFileSync(process.execPath, [join(chart, 'write-settings.mjs'), directory, ...flags], { env, stdio: 'pipe' });
     const read = (name: string) => readFileSync(join(directory, `${name}.properties`), 'utf8');
     return { server: read('server'), client: read('client') };
   }

@@ -69,7 +69,7 @@ export class LocalPods implements AsyncDisposable {
   /** Runs the Job that precedes the upgrade from `installed` to `release`. Only the Job sees `changedSecrets`. */
   async resize(release: Release, installed?: Release, changedSecrets = {}): Promise<string> {
     rmSync(join(this.#cluster.directory, 'job'), { recursive: true, force: true });
-    const root = this.#prepare(release, 'job', 0, changedSecrets);
+    const root = this.#prepare(release, 'job', 0, changedSecrets, release.job.spec.template);
     const { containers, volumes } = release.job.spec.template.spec;
     const previous = join(root, 'etc/moldau/previous');
     mkdirSync(previous);
@@ -90,13 +90,13 @@ export class LocalPods implements AsyncDisposable {
     return this.#cluster.close();
   }
 
-  #prepare(release: Release, name: string, id: number, changedSecrets = {}): string {
+  #prepare(release: Release, name: string, id: number, changedSecrets = {}, pod = release.pod): string {
     const root = join(this.#cluster.directory, name);
     const secrets = { ...this.#secrets, ...changedSecrets };
     const address = /(?:\w+-(\d)\.[\w.-]+|(?<=[=/])):(909\d|8081)/g;
     const local = (_: string, other = `${id}`, port: string) => `127.0.0.1:${this.port(Number(other), Number(port))}`;
     for (const [file, text] of Object.entries(
-      release.writeSettings(root, { POD_NAME: `moldau-${id}`, HOST_IP: '127.0.0.1' }, secrets),
+      release.writeSettings(root, { POD_NAME: `moldau-${id}`, HOST_IP: '127.0.0.1' }, secrets, pod),
     ))
       writeFileSync(join(root, `${file}.properties`), text.replace(address, local));
     return root;

@@ -55,14 +55,23 @@ function checkChanges() {
   const replaced = 'which would replace the cluster with an empty one; keep the former fullnameOverride';
   reject('the name', readPrevious('name') ?? values.name, values.name, replaced);
   const current = readFileSync(join(import.meta.dirname, 'cluster.json'), 'utf8');
-  const [before, after] = [readPrevious('cluster.json') ?? current, current].map((json) => JSON.parse(json));
+  // While pods of an older chart need their cluster.json, the ConfigMap has the installed one under another name.
+  const installed = readPrevious('next-cluster.json') ?? readPrevious('cluster.json') ?? current;
+  const [before, after] = [installed, current].map((json) => JSON.parse(json));
   const lost = 'so the nodes would no longer find each other; keep the former clusterDomain';
   reject("the pods' domain", before.podDomain, after.podDomain, lost);
+  // This precedes every advice to reinstall, because no Job checks an installation.
+  const [had, has] = [before, after].map(({ settings }) => settings['log.dirs'].split(','));
+  if (has.length < had.length)
+    fail(
+      `the upgrade would change persistence.volumes from ${had.length} to ${has.length}, which takes replicas from all ` +
+        `pods at once; keep the former value, or first empty ${had.slice(has.length).join(' and ')} on every pod as in ` +
+        '"Remove a disk" in docs/operations/log-directories.md, and only then see "Reinstall" in docs/operations/kubernetes.md',
+    );
   const reinstall = (keys) =>
     `which a rolling update cannot do; keep the former ${keys}, or see "Reinstall" in docs/operations/kubernetes.md`;
   reject('the security protocol', before.protocol, after.protocol, reinstall('tls.enabled and sasl.enabled'));
-  const volumes = ({ settings }) => settings['log.dirs'].split(',').length;
-  reject('persistence.volumes', volumes(before), volumes(after), reinstall('value'));
+  reject('persistence.volumes', had.length, has.length, reinstall('value'));
   if (values['storage-class'] !== undefined && previousReplicas > 0) checkStorageClass(values['storage-class']);
 }
 

@@ -1,5 +1,6 @@
 // Runs before a node starts. It combines the chart's settings with the pod's identity and the Secrets, and writes
-// server.properties and client.properties into the directory that its argument names.
+// server.properties and client.properties into the directory that its first argument names.
+import { spawnSync } from 'node:child_process';
 import { pbkdf2Sync, randomBytes } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { isIPv6 } from 'node:net';
@@ -17,7 +18,7 @@ const host = `${pod}.${podDomain}`;
 const server = {
   ...(rack && { 'broker.rack': rack }),
   ...settings,
-  ...readJson('founders.json'),
+  ...readFounders(),
   'node.id': id,
   'advertised.listeners': [`CLIENT://${host}:9092`, ...(external ? [`EXTERNAL://${externalAddress()}`] : [])].join(),
   'advertised.peer.listener': `${host}:9093`,
@@ -30,6 +31,21 @@ if (saslDirectory) addCredentials();
 writeProperties('server.properties', server);
 writeProperties('client.properties', client);
 for (const directory of settings['log.dirs'].split(',').slice(1)) createLogDirectory(directory);
+
+/**
+ * A pod with an image from before `allowFounding` must be able to restart until the rollout reaches it. The Job is
+ * `--strict`, so that an upgrade to such an image fails instead.
+ */
+function readFounders() {
+  const founders = readJson('founders.json');
+  const founding = 'controller.quorum.founding';
+  if (!(founding in founders) || process.argv.includes('--strict')) return founders;
+  if (/^moldau 0\.[0-2]\./.test(spawnSync('moldau', ['--version']).stdout)) {
+    console.error('warning: this image is too old for allowFounding=false, which has no effect on this pod');
+    delete founders[founding];
+  }
+  return founders;
+}
 
 /**
  * A node takes a missing log directory for an unmounted disk, and an empty one for a replaced disk. Kubernetes has

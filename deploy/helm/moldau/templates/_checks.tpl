@@ -16,6 +16,8 @@
   {{- end -}}
 {{- end -}}
 {{- include "moldau.checkImage" . -}}
+{{- include "moldau.checkResources" . -}}
+{{- include "moldau.checkSize" . -}}
 {{- include "moldau.checkSettings" . -}}
 {{- include "moldau.checkSecretSettings" . -}}
 {{- include "moldau.checkSecurity" . -}}
@@ -28,6 +30,36 @@
   {{- fail "image.tag is a number, which YAML may have changed, as from 1.0 to 1; put it in quotes" -}}
 {{- else if regexMatch `:[^/]*$` .Values.image.repository -}}
   {{- fail (printf "image.repository is %q, which ends with a tag or a digest; move it to image.tag" .Values.image.repository) -}}
+{{- end -}}
+{{- end -}}
+
+{{/* A Kubernetes quantity as a number. */}}
+{{- define "moldau.quantity" -}}
+{{- $text := include "moldau.text" . -}}
+{{- $unit := regexFind `[a-zA-Z]*$` $text -}}
+{{- $factors := dict "" 1 "n" 1e-9 "u" 1e-6 "m" 1e-3 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "P" 1e15 "E" 1e18 -}}
+{{- $factor := 1 }}{{ range list "Ki" "Mi" "Gi" "Ti" "Pi" "Ei" }}{{ $factor = mul $factor 1024 }}{{ $_ := set $factors . $factor }}{{ end -}}
+{{- mulf (trimSuffix $unit $text) (get $factors $unit) -}}
+{{- end -}}
+
+{{/* Kubernetes rejects this and the next only after the Job, which may have decommissioned nodes by then. */}}
+{{- define "moldau.checkResources" -}}
+{{- range $name, $request := (.Values.resources).requests -}}
+  {{- $limit := get (($.Values.resources).limits | default dict) $name -}}
+  {{- if and $limit $request (gt (include "moldau.quantity" $request | float64) (include "moldau.quantity" $limit | float64)) -}}
+    {{- fail (printf "resources.requests.%s is %s, but its limit is %s; raise resources.limits.%s too" $name (include "moldau.text" $request) (include "moldau.text" $limit) $name) -}}
+  {{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* An upgrade that removes no pod is left to Kubernetes, because a parent chart's hook may replace the StatefulSet. */}}
+{{- define "moldau.checkSize" -}}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "moldau.name" .) -}}
+  {{- $size := $.Values.persistence.size -}}
+  {{- $installed := (first .spec.volumeClaimTemplates).spec.resources.requests.storage -}}
+  {{- if and (lt (int $.Values.replicas) (int .spec.replicas)) (ne (include "moldau.quantity" $size) (include "moldau.quantity" $installed)) -}}
+    {{- fail (printf "persistence.size is %q, but an upgrade cannot change the size of the claims; set it to %q, and edit a claim to enlarge its volume" $size $installed) -}}
+  {{- end -}}
 {{- end -}}
 {{- end -}}
 

@@ -99,3 +99,17 @@ cluster.json: {{ include "moldau.clusterFile" . | toYaml }}
 founders.json: {{ include "moldau.foundersFile" . | toYaml }}
 write-settings.mjs: {{ .Files.Get "files/write-settings.mjs" | toYaml }}
 {{- end -}}
+
+{{/*
+Pods that the chart of version 0.2.0 has created read cluster.json from the ConfigMap whenever they restart. This is the
+installed file for as long as such a pod may exist, and otherwise empty. It is empty too where `lookup` finds nothing.
+*/}}
+{{- define "moldau.formerClusterFile" -}}
+{{- $name := include "moldau.name" . -}}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}
+  {{- $isFormer := not (dig "spec" "template" "metadata" "annotations" "moldau/cluster.json" "" .) -}}
+  {{- if or $isFormer (ne (dig "status" "currentRevision" "" .) (dig "status" "updateRevision" "" .)) -}}
+    {{- lookup "v1" "ConfigMap" $.Release.Namespace $name | dig "data" "cluster.json" "" -}}
+  {{- end -}}
+{{- end -}}
+{{- end -}}

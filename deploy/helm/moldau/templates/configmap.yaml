@@ -1,3 +1,7 @@
+{{- $files := include "moldau.files" . | fromYaml -}}
+{{- with include "moldau.formerClusterFile" . -}}
+  {{- $files = merge (dict "cluster.json" . "next-cluster.json" (get $files "cluster.json")) $files -}}
+{{- end -}}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -5,7 +9,7 @@ metadata:
   namespace: {{ .Release.Namespace | quote }}
   labels: {{- include "moldau.labels" . | nindent 4 }}
 data:
-  {{- include "moldau.files" . | nindent 2 }}
+  {{- toYaml $files | nindent 2 }}
   # The Job before the next upgrade reads these.
   replicas: {{ int .Values.replicas | quote }}
   storageClass: {{ (include "moldau.storageClass" . | fromJson).name | quote }}

@@ -48,7 +48,7 @@ spec:
             - sh
             - -c
             - >-
-              node /etc/moldau/chart/write-settings.mjs /run/moldau &&
+              node /etc/moldau/chart/write-settings.mjs /run/moldau --strict &&
               exec node /etc/moldau/chart/resize.mjs --as-node /run/moldau/server.properties --replicas {{ int .Values.replicas }}
               --name {{ $name }} --previous /etc/moldau/previous --timeout {{ $timeout }}
               {{- if $class.isUnchecked }} --storage-class={{ $class.name }}

@@ -2,8 +2,8 @@
 {{- $name := include "moldau.name" . -}}
 {{- $selector := include "moldau.selector" . | fromYaml -}}
 {{- $scheme := ternary "HTTPS" "HTTP" .Values.tls.enabled -}}
-{{- /* The founders are not in the checksum, so that adding or removing pods restarts no other pod. */ -}}
-{{- $checksum := print (include "moldau.clusterFile" .) (.Files.Get "files/write-settings.mjs") | sha256sum -}}
+{{- /* The settings are part of the pod, so that a pod of the former revision restarts with the former settings. */ -}}
+{{- $files := dict "moldau/cluster.json" (include "moldau.clusterFile" .) "moldau/write-settings.mjs" (.Files.Get "files/write-settings.mjs") -}}
 {{- $class := include "moldau.storageClass" . | fromJson -}}
 {{- range include "moldau.warnings" . | splitList "\n" | compact }}{{ printf "# %s\n" . }}{{ end -}}
 apiVersion: apps/v1
@@ -24,7 +24,7 @@ spec:
   template:
     metadata:
       labels: {{- include "moldau.texts" (list .Values.podLabels $selector) | nindent 8 }}
-      annotations: {{- include "moldau.texts" (list .Values.podAnnotations (dict "checksum/settings" $checksum)) | nindent 8 }}
+      annotations: {{- include "moldau.texts" (list .Values.podAnnotations $files) | nindent 8 }}
     spec:
       {{- include "moldau.podSpec" . | nindent 6 }}
       terminationGracePeriodSeconds: {{ add .Values.safeStopSeconds 30 }}
@@ -84,7 +84,16 @@ spec:
             {{- include "moldau.dataVolumes" . | nindent 12 }}
             {{- include "moldau.volumeMounts" . | nindent 12 }}
       volumes:
-        - { name: chart, configMap: { name: {{ $name | quote }} } }
+        - name: chart
+          projected:
+            sources:
+              - downwardAPI:
+                  items:
+                    {{- range $annotation, $_ := $files }}
+                    - { path: {{ base $annotation }}, fieldRef: { fieldPath: "metadata.annotations['{{ $annotation }}']" } }
+                    {{- end }}
+              # All revisions share the founders, so that adding or removing pods restarts no other pod.
+              - configMap: { name: {{ $name | quote }}, items: [{ key: founders.json, path: founders.json }] }
         {{- include "moldau.volumes" . | nindent 8 }}
   volumeClaimTemplates:
     {{- range include "moldau.dataVolumes" . | fromYamlArray }}
