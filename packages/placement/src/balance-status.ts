@@ -56,6 +56,8 @@ export interface BalanceMove {
 export interface RunningMove extends BalanceMove {
   /** It is -1 while the size of the partition is unknown. */
   readonly bytesLeft: number;
+  /** Whether the decommission has been canceled or the lost broker has returned. The move still completes. */
+  readonly isReasonPast: boolean;
 }
 
 export interface EndedMove extends BalanceMove {

@@ -15,6 +15,8 @@ export interface BalancerMove extends TopicPartition {
 export interface RunningBalancerMove extends BalancerMove {
   /** The bytes still to be copied, or -1 while the size of the partition is unknown. */
   readonly bytesLeft: number;
+  /** Whether the decommission has been canceled or the lost broker has returned. The move still completes. */
+  readonly isReasonPast?: boolean;
 }
 
 /** A move that has ended. */

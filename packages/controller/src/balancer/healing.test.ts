@@ -231,6 +231,18 @@ describe('the target of a move', () => {
 });
 
 describe('a decommission', () => {
+  test('that is canceled lets its moves complete, and reports their reason as past', () => {
+    const harness = withWeb(4, 2);
+    harness.catchesUp = false;
+    const [id] = harness.partitions[0]!.replicas;
+    const isPast = [true, false].map((decommissioning) => {
+      harness.setGoals(id!, { decommissioning });
+      harness.run(5_000);
+      return harness.status.moves[0]!.isReasonPast;
+    });
+    expect(isPast).toEqual([false, true]);
+  });
+
   test('moves the leaderships at once, and then the replicas, in every mode', () => {
     const harness = withWeb(4);
     harness.set('balancer.mode', 'off');

@@ -172,6 +172,8 @@ function describeMove(plan: Plan, partition: PlannedPartition, schedule: Schedul
     const left = copies.reduce((sum, id) => sum + Math.max(0, (bytes ?? 0) - plan.sizes.ofReplica(id, state)), 0);
     schedule.bytesLeft += left;
     const bytesLeft = bytes === undefined ? -1 : left;
-    schedule.moves.push({ topic, partition: state.partition, reason, adding, removing, bytesLeft });
+    const isLeaving = (id: NodeId) => plan.conditions.is(id, 'isDecommissioning') || plan.conditions.isLost(id);
+    const isReasonPast = (reason === 'decommission' || reason === 'lost') && !removing.some(isLeaving);
+    schedule.moves.push({ topic, partition: state.partition, reason, adding, removing, bytesLeft, isReasonPast });
   }
 }

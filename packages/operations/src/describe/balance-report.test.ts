@@ -48,12 +48,13 @@ test('a move names its brokers and its reason', () => {
   const { summary, moves, endedMoves } = balanceReport({
     ...idle,
     bytesLeft: 2_000_000,
-    moves: [{ ...move, bytesLeft: 2_000_000 }],
+    moves: [false, true].map((isReasonPast) => ({ ...move, bytesLeft: 2_000_000, isReasonPast })),
     endedMoves: [true, false].map((isComplete) => ({ ...move, isComplete, endedMsAgo: 3_000 })),
   });
   expect([summary, ...[...moves, ...endedMoves].map(({ sentence }) => sentence)]).toEqual([
-    'balancer.mode=full: 1 moving, 0 waiting, 2.0 MB to copy',
+    'balancer.mode=full: 2 moving, 0 waiting, 2.0 MB to copy',
     'web-3 moves from broker 4 to broker 5: broker 4 is lost; 2.0 MB to copy',
+    'web-3 moves from broker 4 to broker 5: broker 4 was lost when the move began; 2.0 MB to copy',
     'web-3 moved from broker 4 to broker 5 3s ago: broker 4 was lost',
     'the move of web-3 from broker 4 to broker 5 was canceled or replaced 3s ago',
   ]);

@@ -31,7 +31,10 @@ function summaryOf({ mode, isPlanned, moves, waits, bytesLeft }: BalancerDescrip
 
 function moveSentence(move: RunningBalancerMove): string {
   const left = move.bytesLeft < 0 ? '' : `; ${formatByteSize(move.bytesLeft)} to copy`;
-  return `${partitionName(move)} ${move.removing.length > 0 ? 'moves' : 'is copied'} ${routeOf(move)}: ${reasonOf(move.reason, move.removing)}${left}`;
+  const reason = move.isReasonPast
+    ? `${reasonOf(move.reason, move.removing, 'was')} when the move began`
+    : reasonOf(move.reason, move.removing);
+  return `${partitionName(move)} ${move.removing.length > 0 ? 'moves' : 'is copied'} ${routeOf(move)}: ${reason}${left}`;
 }
 
 function endedSentence(move: EndedBalancerMove): string {

@@ -2641,6 +2641,8 @@ export interface RunningMove {
   removing: number[];
   /** -1: unknown */
   bytesLeft: number;
+  /** the decommission has been canceled, or the lost broker has returned */
+  isReasonPast: boolean;
 }
 export const RunningMove = message<RunningMove>('RunningMove', [
   [1, 'topic', 'string'],
@@ -2649,6 +2651,7 @@ export const RunningMove = message<RunningMove>('RunningMove', [
   [4, 'adding', 'int32', 'repeated'],
   [5, 'removing', 'int32', 'repeated'],
   [6, 'bytesLeft', 'int64'],
+  [7, 'isReasonPast', 'bool'],
 ]);
 
 export interface BalancerWait {
