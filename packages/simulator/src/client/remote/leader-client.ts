@@ -40,6 +40,7 @@ export class LeaderClient {
       minBytes: 1,
       maxBytes,
       isolationLevel: Number(isCommitted),
+      wantsCompaction: true, // The checks compare whole logs, with their empty batches.
       topics: [{ topic: place.topic, ...(topicId && { topicId }), partitions }],
     };
     const found = await this.#send(place, async (connection) => {
