@@ -118,8 +118,11 @@ function headerLine([name, value]: RecordLine['headers'][number]): string {
 
 /** Throws an Error if the form is invalid. */
 function recordOf(form: Form, key: JsonBytes, value: JsonBytes, like: RecordLine | undefined): NewRecord {
+  // Different headers can have the same line, so each original is used once.
+  const originals = Map.groupBy(like?.headers ?? [], headerLine);
   const headers = form.headers.split('\n').flatMap((line): RecordLine['headers'] => {
-    const kept = like?.headers.find((header) => headerLine(header) === line);
+    const same = originals.get(line) ?? [];
+    const kept = same.length > 1 ? same.shift() : same[0];
     return kept === undefined ? typedPairs(line, 'header') : [kept];
   });
   return {
