@@ -130,7 +130,8 @@ test('a security setting that differs among the nodes that apply it is a problem
   expect(find(...['a', 'b', 'a'].map((digest, at) => having(at + 1, { 'super.users': digest })))).toEqual(
     only('problems', 'super.users differs between nodes 1, 3 and node 2'),
   );
-  expect(find(having(1, { 'audit.log': 'a' }), having(2, { 'audit.log': 'b' }), node(3))).toEqual(
-    only('warnings', 'audit.log differs'),
-  );
+  for (const name of ['audit.log', 'the truststore of listener SSL', 'the list of PLAIN users of listener SASL_SSL'])
+    expect(find(having(1, { [name]: 'a' }), having(2, { [name]: 'b' }), node(3))).toEqual(
+      only('warnings', `${name} differs`),
+    );
 });

@@ -18,6 +18,8 @@ interface Member extends messages.peer.DiscoverResponse {
 const RECOVERY_SHOWN_MS = 7 * 86_400_000;
 /** These concern only a node's own HTTP port, peer port or log, so a difference may be intended. */
 const MAY_DIFFER = new Set(['audit.log', 'console.access', 'console.read.only', 'http.open.pages', 'peer.principals']);
+/** These may list a node's own user or certificate beside those of the clients. */
+const MAY_NAME_NODE = /^the (?:list of PLAIN users|truststore) of /;
 
 /** Compares the nodes' views of the metadata quorum. `stalled` is a leader that was seen to commit nothing. */
 export function quorumFindings(survey: Survey, stalled: number | undefined, now: Date): Findings {
@@ -40,14 +42,14 @@ export function quorumFindings(survey: Survey, stalled: number | undefined, now:
       ...deletedKeys(own),
       ...corruptReplicas(own),
       ...stoppedParts(own),
-      ...differingSettings(own, (name) => !MAY_DIFFER.has(name)),
+      ...differingSettings(own, (name) => !mayDiffer(name)),
     ],
     warnings: [
       ...spareVoters(own, older),
       ...joinFindings(survey),
       ...recoveries(own, now),
       ...ignoredSettings(own),
-      ...differingSettings(own, (name) => MAY_DIFFER.has(name)),
+      ...differingSettings(own, mayDiffer),
       ...reloadFindings(survey),
     ],
   };
@@ -114,6 +116,10 @@ function ignoredSettings(members: readonly Member[]): string[] {
   );
 }
 
+function mayDiffer(name: string): boolean {
+  return MAY_DIFFER.has(name) || MAY_NAME_NODE.test(name);
+}
+
 /** Finds the security settings that do not have the same value on all nodes that apply them. */
 function differingSettings(members: readonly Member[], isWanted: (name: string) => boolean): string[] {
   const all = members
@@ -125,7 +131,7 @@ function differingSettings(members: readonly Member[], isWanted: (name: string) 
     const groups = [...Map.groupBy(its, ({ digest }) => digest).values()];
     if (groups.length < 2 || !isWanted(name)) return [];
     const nodes = groups.map((group) => namedNodes(group.map(({ nodeId }) => nodeId))).join(' and ');
-    return `${name} differs between ${nodes}, so the result of a request depends on the node that handles it: give them the same value, and restart those that you change`;
+    return `${name} differs between ${nodes}, so the result of a request may depend on the node that handles it: give them the same value, and restart those that you change`;
   });
 }
 

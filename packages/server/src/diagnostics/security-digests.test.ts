@@ -49,3 +49,9 @@ test('a PLAIN user or a CA that only one node has is a difference, and another s
   };
   expect(differences(respelled)).toEqual([]);
 });
+
+test('a dedicated controller without roles does not differ from the brokers', () => {
+  const controller = { 'process.roles': ['controller'] };
+  expect(digests(controller)).not.toHaveProperty(['role.members']);
+  expect(digests({ ...controller, 'role.members': ['ops:a'] })).toHaveProperty(['role.members']);
+});

@@ -51,10 +51,12 @@ export function securityDigests(
     ...(roles.includes('broker') ? OF_BROKERS : []),
     ...(roles.includes('controller') ? OF_CONTROLLERS : []),
   ];
+  const members = nodeSetting(configs, configuration, 'role.members');
   const ofAuthorizer: Entry[] = [
     ['super.users', principalsIn(configuration['super.users'])],
     ['allow.everyone.if.no.acl.found', configuration['allow.everyone.if.no.acl.found']],
-    ['role.members', nodeSetting(configs, configuration, 'role.members')],
+    // A dedicated controller needs no roles of its own, because brokers forward theirs.
+    ...(members.length > 0 || roles.includes('broker') ? [['role.members', members] as const] : []),
   ];
   const entries: Entry[] = [
     ['authorizer.class.name', hasAuthorizer],
