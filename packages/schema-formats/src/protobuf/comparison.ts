@@ -1,8 +1,10 @@
-import type { DescEnum, DescField, DescFile, DescMessage } from '@bufbuild/protobuf';
+import type { DescEnum, DescExtension, DescField, DescFile, DescMessage } from '@bufbuild/protobuf';
 import { nestedTypes } from '@bufbuild/protobuf/reflect';
 import type { ComparisonRules, Difference } from '../shapes.ts';
 import { Label, Type } from './descriptors.ts';
 import { isPackable } from './validation.ts';
+
+type Field = DescField | DescExtension;
 
 /** The types of one row share an encoding. */
 const ENCODINGS: readonly (readonly Type[])[] = [
@@ -24,7 +26,7 @@ const WIDER: Readonly<Partial<Record<Type, readonly Type[]>>> = {
 };
 
 const isRequired = (field: DescField | undefined) => field?.proto.label === Label.REQUIRED;
-const isRepeated = (field: DescField) => field.proto.label === Label.REPEATED;
+const isRepeated = (field: Field) => field.proto.label === Label.REPEATED;
 const byNumber = (message: DescMessage) => new Map(message.fields.map((field) => [field.number, field]));
 
 /** Finds the reasons why a reader of one file may fail on the records of another. */
@@ -50,6 +52,7 @@ export class Comparison {
     const [writer, reader] = this.#isBackward ? [older, newer] : [newer, older];
     const fields = [...nestedTypes(writer)].flatMap((type) => (type.kind === 'message' ? type.fields : []));
     this.#declarations(writer.messages, reader.messages, new Set(fields.map((field) => field.message)));
+    if (this.#protectsConsumers) this.#extensions(extensionsOf(writer), extensionsOf(reader));
     for (const compare of this.#pairs.values()) compare();
     return this.#differences;
   }
@@ -119,7 +122,18 @@ export class Comparison {
     }
   }
 
-  #field(path: string, writer: DescField, reader: DescField): void {
+  #extensions(written: readonly DescExtension[], read: readonly DescExtension[]): void {
+    const slotOf = ({ extendee, number }: DescExtension) => `${extendee.typeName} ${number}`;
+    const bySlot = new Map(written.map((each) => [slotOf(each), each]));
+    const numbers = new Map(written.map(({ typeName, number }) => [typeName, number]));
+    for (const extension of read) {
+      const [source, number] = [bySlot.get(slotOf(extension)), numbers.get(extension.typeName) ?? extension.number];
+      if (source) this.#field(pathOf(this.#isBackward ? extension : source), source, extension);
+      if (number !== extension.number) this.#changed(pathOf(extension), 'number', number, extension.number);
+    }
+  }
+
+  #field(path: string, writer: Field, reader: Field): void {
     const [written, read] = [typesOf(writer), typesOf(reader)];
     const typesFit = written.length === read.length && written.every((type, index) => this.#reads(type, read[index]!));
     const namesFit = this.#protectsConsumers || writer.message?.typeName === reader.message?.typeName;
@@ -147,17 +161,24 @@ export class Comparison {
   }
 }
 
-function pathOf(type: DescMessage | DescEnum): string {
+/** Custom options are extensions too, but no part of records. */
+function extensionsOf(file: DescFile): DescExtension[] {
+  return [...nestedTypes(file)].flatMap((type) =>
+    type.kind === 'extension' && !type.extendee.typeName.startsWith('google.protobuf.') ? type : [],
+  );
+}
+
+function pathOf(type: DescMessage | DescEnum | DescExtension): string {
   return type.parent ? `${pathOf(type.parent)}.${type.name}` : type.name;
 }
 
 /** A map has two types. */
-function typesOf(field: DescField): Type[] {
+function typesOf(field: Field): Type[] {
   if (field.fieldKind !== 'map') return [field.proto.type];
   return [field.mapKey, field.scalar ?? (field.enum ? Type.ENUM : Type.MESSAGE)] as number[];
 }
 
-function describeType(field: DescField): string {
+function describeType(field: Field): string {
   const names = typesOf(field).map((type) => Type[type].toLowerCase());
   const value = (field.message ?? field.enum)?.typeName ?? names.at(-1);
   if (field.fieldKind === 'map') return `map<${names[0]}, ${value}>`;

@@ -134,6 +134,7 @@ describe('compatibility', () => {
   };
   const [a, b] = ['int32 a = 1;', 'int32 b = 2;'];
   const twins = 'message A {} message B {}';
+  const extended = (field: string) => m2(`extensions 10 to 20; extend M { optional ${field}; }`);
   test.each([
     ['', '', m3(`${a} M m = 3;`), m3(`${b} M renamed = 3;`)],
     ['', '', m3(a + b), m3(`optional ${a} oneof o { ${b} }`)],
@@ -157,6 +158,9 @@ describe('compatibility', () => {
       m2('enum E { A = 0; } optional E e = 1;'),
       m2('enum E { A = 0; B = 1; } optional E e = 1;'),
     ],
+    ['M.e changed its type from int32 to sint32', 'BF', extended('int32 e = 10'), extended('sint32 e = 10')],
+    ['M.e changed its number from 10 to 11', 'BF', extended('int32 e = 10'), extended('int32 e = 11')],
+    ['', '', extended('int32 e = 10'), extended('int32 renamed = 10')],
     ['B was removed', 'bB', twins, 'message A {}'],
     ['B was added', 'f', 'message A {}', twins],
     ['A changed its message index from 0 to 1', 'BF', twins, 'message B {} message A {}'],
