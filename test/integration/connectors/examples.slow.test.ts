@@ -1,7 +1,7 @@
 // Runs the code of docs/connectors/files-http-s3.md, and interrupts each example.
 import { createHmac } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, renameSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
 import type { AddressInfo } from 'node:net';
@@ -78,6 +78,10 @@ test.concurrent('each line of the files arrives once after a kill', async ({ exp
   writeFileSync(join(folder, '1.log'), `${lines.join('\n')}\n`);
   writeFileSync(join(folder, '2.log'), '');
   writeFileSync(join(folder, '2b.log'), `${'x'.repeat(2_000_000)}\n`);
+  // A sparse line that is longer than the longest string.
+  writeFileSync(join(folder, '2c.log'), '');
+  truncateSync(join(folder, '2c.log'), 540_000_000);
+  appendFileSync(join(folder, '2c.log'), '\nafter\n');
   writeFileSync(join(folder, '3.part'), 'a\r\n\r\nlast');
   const program = programOf(files, { LOG_FOLDER: folder });
   await using first = new ChildProgram(program);
@@ -87,14 +91,17 @@ test.concurrent('each line of the files arrives once after a kill', async ({ exp
   await using _second = new ChildProgram(program);
   renameSync(join(folder, '3.part'), join(folder, '3.log'));
   for await (const { value } of reader) if (String(value) === 'last') break;
-  expect(await valuesOf('lines')).toEqual([...lines, 'a', '', 'last']);
-  expect(await valuesOf('lines.failed')).toEqual([expect.stringMatching(/^2b.log, before byte 2000001: /)]);
+  expect(await valuesOf('lines')).toEqual([...lines, 'after', 'a', '', 'last']);
+  expect(await valuesOf('lines.failed')).toEqual([
+    expect.stringMatching(/^2b.log, before byte 2000001: /),
+    expect.stringMatching(/^2c.log, before byte 540000007: /),
+  ]);
 });
 
 test.concurrent('a signed webhook that is sent again after a kill arrives once', async ({ expect }) => {
   const [port] = await freePorts(1);
-  const post = async (id: string, secret = 'secret', body = `event ${id}`) => {
-    const signature = createHmac('sha256', secret).update(`${id}\n${body}`).digest('hex');
+  const post = async (id: string, secret = 'secret', body: string | Buffer<ArrayBuffer> = `event ${id}`) => {
+    const signature = createHmac('sha256', secret).update(`${id}\n`).update(body).digest('hex');
     const headers = { 'x-event-id': id, 'x-signature': signature };
     return (await fetch(`http://127.0.0.1:${port}`, { method: 'POST', headers, body })).status;
   };
@@ -109,6 +116,9 @@ test.concurrent('a signed webhook that is sent again after a kill arrives once',
   await using _second = new ChildProgram(program);
   for (const id of ['1', '3']) await expect.poll(() => post(id), { interval: 200 }).toBe(204);
   await expect.poll(() => valuesOf('webhooks'), { interval: 200 }).toEqual(['event 1', 'event 2', 'event 3']);
+  const latin1 = Buffer.from('café', 'latin1');
+  expect(await post('4', 'secret', latin1)).toBe(204);
+  await expect.poll(async () => (await cluster.records('webhooks'))[3]?.value, { interval: 200 }).toEqual(latin1);
 });
 
 test.concurrent('a request keeps its idempotency key after a failure and a kill', async ({ expect }) => {
