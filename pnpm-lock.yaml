@@ -132,6 +132,9 @@ importers:
       '@moldau/records':
         specifier: workspace:*
         version: link:../records
+      '@moldau/registry':
+        specifier: workspace:*
+        version: link:../registry
       '@moldau/rpc':
         specifier: workspace:*
         version: link:../rpc

@@ -25,7 +25,8 @@
 //               await-copy.ts.
 // copy/         The progress of `copy`: print-copy.ts. Copying promoted topics back: promoted-topics.ts.
 // schemas/      `schemas check` and `push` load modules (import-topics.ts) and compare them (check-schema.ts).
-//               `schemas copy`: plan-copy.ts, registry-copy.ts. Finding the registry: open-registry.ts.
+//               `schemas copy`: plan-copy.ts, plan-imports.ts, registry-copy.ts. Finding the registry:
+//               open-registry.ts.
 // secure/       `moldau secure`: certificates.ts, migrate-to-secured.ts, and the printed snippets in client-lines.ts.
 // doctor/       The checks that `doctor` makes as a client: client-findings.ts. `--bundle`: support-bundle.ts.
 // kafka-tools/  Kafka's scripts: translate.ts, topics-tool.ts, groups-tool.ts, configs-tool.ts, console-tools.ts,

@@ -2,15 +2,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import { InvalidSchemaError } from '@moldau/schema-formats/shapes';
 import { fetchSource, type RegistryRequests } from '@moldau/schemas/internal';
+import { FREE_THE_ID, type ImportPlan, type ImportRules, planImports, takenId } from './plan-imports.ts';
 import { type Config, type RegistryContents, type Version, versionName } from './read-registry.ts';
 
-export interface CopyPlan {
-  /** The versions of one round use only those of earlier rounds. */
-  readonly imports: readonly (readonly Version[])[];
+export interface CopyPlan extends ImportPlan {
   /** A version is in an earlier round than those that it uses. */
   readonly deletions: readonly (readonly Version[])[];
   readonly configs: readonly { readonly subject: string | undefined; readonly config: Config }[];
-  readonly obstacles: readonly string[];
 }
 
 export interface Side extends RegistryContents {
@@ -20,14 +18,14 @@ export interface Side extends RegistryContents {
 /** The fields of a config that the built-in registry applies. */
 const BUILT_IN_FIELDS = ['compatibilityLevel', 'compatibilityPolicy', 'normalize'];
 
-export async function planCopy(source: Side, target: Side, isBuiltIn: boolean): Promise<CopyPlan> {
+export async function planCopy(source: Side, target: Side, rules: ImportRules): Promise<CopyPlan> {
   const { rounds, unresolved } = inReferenceOrder(source);
   const copyOf = (version: Version) => target.versions.get(versionName(version));
   const obstacles = unresolved.map((each) => `${versionName(each)} depends on a version that the source does not list`);
   const configs = [undefined, ...source.subjects.keys()].flatMap((subject) => {
     const config = configOf(source, subject);
     for (const field of Object.keys(config))
-      if (field.endsWith('RuleSet') || (isBuiltIn && !BUILT_IN_FIELDS.includes(field)))
+      if (field.endsWith('RuleSet') || (rules.isBuiltIn && !BUILT_IN_FIELDS.includes(field)))
         obstacles.push(`the config of ${subject ?? 'the source'} has ${field}, which cannot be copied`);
     if (subject?.startsWith(':.')) obstacles.push(`${subject} is in a context, which cannot be copied`);
     return isDeepStrictEqual(config, configOf(target, subject)) ? [] : { subject, config };
@@ -38,19 +36,20 @@ export async function planCopy(source: Side, target: Side, isBuiltIn: boolean): 
     const holder = copy ?? byId.get(version.id);
     if (!isEmpty(version.ruleSet)) obstacles.push(`${name} has rules, which cannot be copied`);
     else if (copy && copy.id !== version.id)
-      obstacles.push(
-        `${name} has the id ${version.id} on the source, but ${copy.id} on the target; delete it there permanently if no record has that id`,
-      );
+      obstacles.push(`${name} has the id ${version.id} on the source, but ${copy.id} on the target; ${FREE_THE_ID}`);
     else if (holder && !(await isSameSchema(source.registry, version, holder)))
-      obstacles.push(`the id ${version.id} of ${name} names another schema on the target, in ${versionName(holder)}`);
+      obstacles.push(takenId(version, holder));
     else if (copy?.deleted && !version.deleted)
       obstacles.push(`${name} is soft-deleted only on the target; delete it there permanently`);
   }
+  const missing = rounds.map((round) => round.filter((each) => !copyOf(each)));
+  // The preview would only repeat the obstacles above in other words.
+  const importPlan = await planImports(missing, target, obstacles.length > 0 ? { ...rules, ids: undefined } : rules);
   return {
-    imports: rounds.map((round) => round.filter((each) => !copyOf(each))),
+    ...importPlan,
     deletions: rounds.toReversed().map((round) => round.filter((each) => each.deleted && !copyOf(each)?.deleted)),
     configs,
-    obstacles: obstacles.sort(),
+    obstacles: [...obstacles, ...importPlan.obstacles].sort(),
   };
 }
 
@@ -113,7 +112,7 @@ export function lacksOnlyPolicy(target: Side, { subject, config }: CopyPlan['con
 /** Describes each change that the plan would make. */
 export function pendingChanges({ imports, deletions, configs }: CopyPlan): string[] {
   return [
-    ...imports.flat().map((each) => `the target lacks ${versionName(each)}`),
+    ...imports.flat().map(({ version }) => `the target lacks ${versionName(version)}`),
     ...deletions.flat().map((each) => `${versionName(each)} is soft-deleted only on the source`),
     ...configs.map(
       ({ subject, config }) => `${subject ?? 'the registry'} lacks the config ${JSON.stringify(config)} on the target`,

@@ -66,11 +66,18 @@ export async function readSubjects(registry: RegistryRequests, deleted: boolean)
 }
 
 /** Reads until a page adds nothing, because a registry may shorten its pages or ignore `offset`. */
-async function readPages<Item>(registry: RegistryRequests, path: string, nameOf: (item: Item) => string) {
-  const items = new Map<string, Item>();
+export async function readPages<Item, Name = string>(
+  registry: RegistryRequests,
+  path: string,
+  nameOf: (item: Item) => Name,
+) {
+  const items = new Map<Name, Item>();
   for (let offset = 0, known = -1; items.size > known;) {
     known = items.size;
-    const page = await registry.request<Item[]>('GET', `${path}&offset=${offset}&limit=${PAGE_LENGTH}`);
+    const page = await registry.request<Item[]>(
+      'GET',
+      `${path}${path.includes('?') ? '&' : '?'}offset=${offset}&limit=${PAGE_LENGTH}`,
+    );
     for (const item of page) items.set(nameOf(item), item);
     offset += page.length;
   }

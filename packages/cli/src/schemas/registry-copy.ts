@@ -1,8 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { counted, mapConcurrently } from '@moldau/core';
-import { type RegistryRequests, subjectPath } from '@moldau/schemas/internal';
+import { type RegistryError, type RegistryRequests, subjectPath } from '@moldau/schemas/internal';
 import { CommandFailure } from '../command-failure.ts';
 import { type CopyPlan, inReferenceOrder, lacksOnlyPolicy, pendingChanges, planCopy, type Side } from './plan-copy.ts';
+import type { Import } from './plan-imports.ts';
 import {
   ignoreMissing,
   ignoreUnsupported,
@@ -13,14 +14,25 @@ import {
   type Version,
   versionName,
 } from './read-registry.ts';
-import { listedIds, NEXT_ID_PATH, readMaxId, reserveIds, SKIPPED_IDS, unlistedIds } from './schema-ids.ts';
+import {
+  listedIds,
+  NEXT_ID_PATH,
+  readAssignedIds,
+  readMaxId,
+  reserveIds,
+  SKIPPED_IDS,
+  unlistedIds,
+} from './schema-ids.ts';
 import { warningsOfStricterRules } from './stricter-rules.ts';
+
+const NOT_PERMITTED = 42205;
 
 export interface RegistryCopyOptions {
   readonly source: RegistryRequests;
   readonly target: RegistryRequests;
   readonly finish: boolean;
   readonly force: boolean;
+  readonly reuseDeletedIds: boolean;
   readonly acceptUnlistedIds: boolean;
   readonly acceptNewGuids: boolean;
   onProgress(fraction: number, text: string): void;
@@ -34,6 +46,7 @@ export class RegistryCopy {
   hasBegun = false;
   readonly #options: RegistryCopyOptions;
   #isBuiltIn = false;
+  #listsIds = false;
   /** The source as the last complete pass has read it. */
   #copied: Side | undefined;
 
@@ -51,7 +64,7 @@ export class RegistryCopy {
     const target = await this.#read('target');
     this.report.mode = target.mode ?? 'READWRITE';
     this.#isBuiltIn = (await registry.request('GET', NEXT_ID_PATH).catch(ignoreUnsupported)) !== undefined;
-    const plan = await planCopy(source, target, this.#isBuiltIn);
+    const plan = await this.#plan(source, target);
     this.#require(plan.obstacles);
     // A copy that follows must not take back a target that was finished meanwhile, and whose configs are now its own.
     if (this.#copied && target.mode !== 'IMPORT') return this.#require(pendingChanges({ ...plan, configs: [] }));
@@ -62,10 +75,28 @@ export class RegistryCopy {
       ]);
     }
     await this.#beginImport(source, target);
+    for (const id of plan.reusedIds)
+      notify(`the id ${id} gets another schema or guid on the target; restart every client that has used it there`);
     await this.#apply(plan, target);
     if (this.#isBuiltIn) for (const warning of await warningsOfStricterRules(source, this.#copied)) notify(warning);
     if (finish) await this.#finish();
     this.#copied = source;
+  }
+
+  async #plan(source: Side, target: Side): Promise<CopyPlan> {
+    const ids = this.#isBuiltIn ? await readAssignedIds(target.registry) : undefined;
+    this.#listsIds = ids !== undefined;
+    return planCopy(source, target, { ...this.#options, isBuiltIn: this.#isBuiltIn, ids });
+  }
+
+  /** What to do about an error after the copy has begun. */
+  remedyFor({ retriable, errorCode }: RegistryError): string {
+    if (retriable) return 'the same command continues the copy';
+    const remedy =
+      this.#isBuiltIn && !this.#listsIds && errorCode === NOT_PERMITTED
+        ? 'upgrade it, so that this command can find and resolve conflicts with its deleted ids'
+        : 'correct the cause before you run the command again';
+    return `the target stays in ${this.report.mode} mode; ${remedy}`;
   }
 
   #require(obstacles: readonly string[]): void {
@@ -107,9 +138,12 @@ export class RegistryCopy {
     this.hasBegun = true;
     this.report.mode = 'IMPORT';
     // A subject's own mode would override IMPORT. Later passes leave those alone that a concurrent --finish has set.
-    for (const [subject, own] of this.#copied ? [] : subjects)
-      if (own.mode !== undefined && source.subjects.has(subject))
-        await registry.request('DELETE', scopePath('mode', subject)).catch(ignoreMissing);
+    await mapConcurrently(this.#copied ? [] : [...source.subjects.keys()], REQUESTS_IN_FLIGHT, async (subject) => {
+      // The built-in registry does not list a subject that has a mode, but no version.
+      const own =
+        subjects.has(subject) || !this.#isBuiltIn ? subjects.get(subject)?.mode : await readMode(registry, subject);
+      if (own !== undefined) await registry.request('DELETE', scopePath('mode', subject)).catch(ignoreMissing);
+    });
   }
 
   async #apply({ imports, deletions, configs }: CopyPlan, target: Side): Promise<void> {
@@ -126,10 +160,8 @@ export class RegistryCopy {
         this.report[count]++;
         this.#options.onProgress(++done / total, `${done} of ${counted(total, 'change')}`);
       });
-    const importVersion = ({ subject, version, id, guid, schemaType, schema, references, metadata }: Version) => {
-      const body = { version, id, schemaType, schema, references, metadata, ...(this.#isBuiltIn && { guid }) };
-      return registry.request('POST', `${subjectPath(subject)}/versions`, body);
-    };
+    const importVersion = ({ version, query, body }: Import) =>
+      registry.request('POST', `${subjectPath(version.subject)}/versions${query}`, body);
     const deleteVersion = ({ subject, version }: Version) =>
       registry.request('DELETE', `${subjectPath(subject)}/versions/${version}`).catch(ignoreMissing);
     for (const round of imports) await each(round, 'imported', importVersion);
@@ -151,7 +183,7 @@ export class RegistryCopy {
   /** Reads both registries again, and enables writes as its last step. */
   async #finish(): Promise<void> {
     const [source, target] = [await this.#readSource(), await this.#read('target')];
-    const plan = await planCopy(source, target, this.#isBuiltIn);
+    const plan = await this.#plan(source, target);
     const configs = plan.configs.filter((each) => !lacksOnlyPolicy(target, each));
     if (configs.length < plan.configs.length)
       this.#options.notify('the target has no compatibilityPolicy, so it may reject new properties in JSON schemas');

@@ -1,7 +1,14 @@
 import { INT32_MAX, mapConcurrently } from '@moldau/core';
+import type { AssignedId } from '@moldau/registry/import-preview';
 import { type RegistryError, type RegistryRequests, subjectPath } from '@moldau/schemas/internal';
 import { CommandFailure } from '../command-failure.ts';
-import { ignoreMissing, REQUESTS_IN_FLIGHT, type RegistryContents } from './read-registry.ts';
+import {
+  ignoreMissing,
+  ignoreUnsupported,
+  REQUESTS_IN_FLIGHT,
+  type RegistryContents,
+  readPages,
+} from './read-registry.ts';
 
 /** Only the built-in registry has this route. */
 export const NEXT_ID_PATH = '/moldau/next-id';
@@ -12,6 +19,11 @@ const PROBED_IDS = 16;
 
 export function listedIds({ versions }: RegistryContents): number[] {
   return [...new Set(versions.values().map(({ id }) => id))].sort((a, b) => a - b);
+}
+
+/** Every id that the built-in registry has ever assigned, including those that no list of versions shows. */
+export function readAssignedIds(registry: RegistryRequests): Promise<Map<number, AssignedId> | undefined> {
+  return readPages(registry, '/moldau/ids', ({ id }: AssignedId) => id).catch(ignoreUnsupported);
 }
 
 /** The highest id that the registry has ever assigned, if it reports that. `id` is any id that it serves. */

@@ -20,8 +20,10 @@ import {
 
 type SchemaPlanner = (context: RouteContext, candidate: Candidate, given: GivenSchema) => Plan;
 
+export const registerRoute = schemaRoute('subjects/:subject/versions', Operation.WRITE, register);
+
 export const registrationRoutes: readonly Route[] = [
-  schemaRoute('subjects/:subject/versions', Operation.WRITE, register),
+  registerRoute,
   { method: 'POST', path: 'subjects/:subject', begin: beginLookup },
   schemaRoute('compatibility/subjects/:subject/versions/:version?', Operation.DESCRIBE, testCompatibility),
 ];
@@ -119,15 +121,18 @@ function importVersion(
   candidate: Candidate,
   given: GivenSchema & { readonly id: number },
 ): Plan {
-  const { log, subject, permissions } = context;
+  const { log, subject, permissions, query } = context;
   const { state } = log;
   const { id, version, guid } = given;
   permissions.authorizeAdministration();
   const content = candidate.content('import');
-  const schema = state.get('id', id) ?? newSchema(id, content, guid);
+  const assigned = state.get('id', id);
+  // Clients may have cached the deleted schema, so this one exception to SR1 needs an explicit request.
+  const reuses = flag(query, 'reuseDeletedId') && assigned !== undefined && state.isDeleted(assigned);
+  const schema = assigned === undefined || reuses ? newSchema(id, content, guid) : assigned;
   if (schema.identity !== identityOf(content)) reject('NOT_PERMITTED', `the id ${id} belongs to another schema`);
   if (schema.guid !== (guid ?? schema.guid)) reject('NOT_PERMITTED', `the id ${id} has the guid ${schema.guid}`);
-  if (state.schemasWith('guid', schema.guid).some(({ identity }) => identity !== schema.identity))
+  if (state.schemasWith('guid', schema.guid).some((each) => each.id !== id && each.identity !== schema.identity))
     reject('NOT_PERMITTED', `the guid ${schema.guid} belongs to another schema`);
   const existing =
     version === undefined
@@ -137,7 +142,13 @@ function importVersion(
   if (existing !== undefined)
     reject('ID_MISMATCH', `version ${version} of subject '${subject}' has the id ${existing.id}, not ${id}`);
   checkWritable(context);
-  return addVersion(context, 'import', version ?? nextVersion(context), schema, content);
+  return addVersion(
+    context,
+    reuses ? 'reuse a deleted id to import' : 'import',
+    version ?? nextVersion(context),
+    schema,
+    content,
+  );
 }
 
 function nextVersion({ log, subject }: RouteContext): number {

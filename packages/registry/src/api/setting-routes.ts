@@ -1,8 +1,8 @@
-// Configs and modes, globally and for a subject, and the next id.
+// Configs and modes, globally and for a subject, and the assigned and next ids.
 import { INT32_MAX } from '@moldau/core';
 import { Operation } from '@moldau/security';
 import { reject } from '../registry-error.ts';
-import { GLOBAL, MODES } from '../store/entries.ts';
+import { GLOBAL, MODES, type SchemaEntry } from '../store/entries.ts';
 import { isLive } from '../store/registry-state.ts';
 import type { Planner } from '../store/schema-writer.ts';
 import { readConfig, readFields, readInteger, readWord } from './read-input.ts';
@@ -11,10 +11,16 @@ import {
   checkWritable,
   flag,
   nameOf,
+  page,
   type Route,
   type RouteContext,
   subjectNotFound,
 } from './route.ts';
+
+export interface AssignedId extends Pick<SchemaEntry, 'id' | 'guid' | 'identity'> {
+  /** Whether the deletion is permanent. */
+  readonly deleted: boolean;
+}
 
 export const settingRoutes: readonly Route[] = [
   { method: 'GET', path: 'config/:subject?', begin: getConfig },
@@ -23,6 +29,7 @@ export const settingRoutes: readonly Route[] = [
   { method: 'GET', path: 'mode/:subject?', begin: getMode },
   { method: 'PUT', path: 'mode/:subject?', begin: setMode },
   { method: 'DELETE', path: 'mode/:subject?', begin: deleteMode },
+  { method: 'GET', path: 'moldau/ids', begin: listIds },
   { method: 'GET', path: 'moldau/next-id', begin: getNextId },
   { method: 'POST', path: 'moldau/next-id', begin: raiseNextId },
 ];
@@ -109,6 +116,20 @@ function deleteMode(context: RouteContext): Planner {
     checkNotStandby(context);
     return { entries: [{ kind: 'mode', subject }], response: { mode }, what: `delete the mode of ${nameOf(subject)}` };
   };
+}
+
+function listIds({ log, permissions, query }: RouteContext): Planner {
+  permissions.authorizeAdministration();
+  return () => ({
+    response: page(query, log.state.ids()).map(
+      (each): AssignedId => ({
+        id: each.id,
+        guid: each.guid,
+        identity: each.identity,
+        deleted: log.state.isDeleted(each),
+      }),
+    ),
+  });
 }
 
 function getNextId({ log }: RouteContext): Planner {

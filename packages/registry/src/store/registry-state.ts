@@ -59,6 +59,17 @@ export class RegistryState {
     return [...this.#versionsById].flatMap(([id, versions]) => (this.get('id', id)?.content ? [] : [...versions]));
   }
 
+  /** Every id that was ever assigned, in ascending order. */
+  ids(): SchemaEntry[] {
+    const found = this.#entries.values().flatMap(({ entry }) => (entry.kind === 'id' ? [entry] : []));
+    return [...found].sort((one, other) => one.id - other.id);
+  }
+
+  /** Whether every version with this id is permanently deleted. */
+  isDeleted({ id, content }: SchemaEntry): boolean {
+    return content === undefined && !this.#versionsById.has(id);
+  }
+
   subjects(): Iterable<string> {
     return this.#versions.keys();
   }

@@ -20,6 +20,7 @@ export const options = {
   interval: { type: 'string', describe: 'With --follow, the pause between two passes', defaultDescription: '10s' },
   finish: { ...flag, describe: 'Copy the rest of a read-only source, verify the target, and make it writable' },
   force: { ...flag, describe: 'Put a target that already has schemas into IMPORT mode' },
+  'reuse-deleted-ids': { ...flag, describe: "Give the source's schemas ids that the target has deleted permanently" },
   'accept-unlisted-ids': { ...flag, describe: 'Copy although the source hides subjects from these credentials' },
   'accept-new-guids': { ...flag, describe: 'With --finish, accept a target that has assigned guids of its own' },
   json: { ...flag, describe: 'Print JSON at the end: { versions, imported, deleted, configs, mode }' },
@@ -32,6 +33,9 @@ export const help: Help = {
     'The command exits with 2 before it writes anything if the target cannot represent the source, an id or a ' +
       "version names another schema there, or the source seems to hide subjects. `--force` replaces the target's " +
       "configs, and blocks its clients' registrations until `--finish`.",
+    'The built-in registry keeps the id of a permanently deleted schema. `--reuse-deleted-ids` gives it to the ' +
+      "source's schema, with which the target's earlier records would be decoded too. Clients cache ids, so stop " +
+      "those of the target first. The ids that another vendor's target has deleted cannot be detected.",
     'The built-in registry imports some schemas that it rejects as new ones, such as an Avro default of the wrong ' +
       'type, or a file that protoc rejects. The command warns of each subject whose latest version is one.',
     '`--follow` sends four requests per subject in each pass, and outlasts outages after the first pass. It ends ' +
@@ -70,7 +74,7 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
     await copy.pass();
     if (args.follow) await follow(copy, intervalMs, notify);
   } catch (error) {
-    (copy.hasBegun ? endAs('failed', 'the same command continues the copy') : endAs('rejected'))(error);
+    (copy.hasBegun ? endAs('failed', copy.remedyFor(error as RegistryError)) : endAs('rejected'))(error);
   }
   bar.end();
   if (args.json) return printJson(copy.report);
