@@ -7,6 +7,7 @@ import { MISMATCHES_MAX, retry } from '../runtime/retry.ts';
 import { ChangelogReader } from '../state/changelog-reader.ts';
 import { entryOf } from '../state/changelog-record.ts';
 import type { LocalState } from '../state/local-state.ts';
+import type { OpenOptions } from '../task/open-inputs.ts';
 import { Task } from '../task/task.ts';
 import { needsReset, progressKey, readRecord } from '../task/task-records.ts';
 import type { RunParts } from './run-parts.ts';
@@ -66,13 +67,7 @@ async function attempt(
   const reader = new ChangelogReader(client, { state, changelogs, entryOf, share, signal });
   await reader.catchUp(onProgress).finally(() => reader.consumer.close());
   state.completeAt(beganAt);
-  const [starts, highWatermarks] = await Promise.all([
-    offsetsAt(client, sources, 'beginning', signal),
-    offsetsAt(client, sources, 'end', signal),
-  ]);
-  const bounds = new Map(
-    sources.map((source, at) => [partitionName(source), { start: starts[at]!, end: highWatermarks[at]! }]),
-  );
+  const bounds = await boundsOf(parts, sources, signal);
   const task = new Task(environment, {
     partition,
     state,
@@ -84,6 +79,22 @@ async function attempt(
   });
   await unlessAborted(checkGroupOffsets(parts, partition, state, sources), signal);
   return task;
+}
+
+async function boundsOf(
+  { client, environment: { layout } }: TaskHost,
+  sources: readonly TopicPartition[],
+  signal: AbortSignal,
+): Promise<OpenOptions['bounds']> {
+  const needsStable = sources.some(({ topic }) => layout.plan.readersOf(topic)[0]!.from === 'end');
+  const [starts, ends, stable] = await Promise.all([
+    offsetsAt(client, sources, 'beginning', signal),
+    offsetsAt(client, sources, 'end', signal),
+    offsetsAt(client, needsStable ? sources : [], 'stable', signal),
+  ]);
+  return new Map(
+    sources.map((source, at) => [partitionName(source), { start: starts[at]!, end: ends[at]!, stable: stable[at] }]),
+  );
 }
 
 /** A task resumes at its own offsets. Those of the group show whether it has lost them, or an operator expects others. */

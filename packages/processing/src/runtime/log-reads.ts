@@ -41,16 +41,21 @@ export async function readLastValues(
   return values;
 }
 
-/** Returns the offset of each partition at a starting point, where the end is the high watermark. */
+/**
+ * Returns an offset of each partition. `end` is the high watermark, up to which a reader must read to have all that is
+ * committed now. `stable` is the last stable offset, where a reader must start to get all that is committed later.
+ */
 export async function offsetsAt(
   { admin }: LibraryClient,
   partitions: readonly TopicPartition[],
-  at: 'beginning' | 'end',
+  point: 'beginning' | 'stable' | 'end',
   signal: AbortSignal,
 ): Promise<number[]> {
   if (partitions.length === 0) return [];
+  const readCommitted = point === 'stable';
+  const at = readCommitted ? 'end' : point;
   const queries = partitions.map(({ topic, partition }) => ({ topic, partition, at }));
-  return (await admin.listOffsets(queries, { readCommitted: false, signal })).map(({ offset, error }) => {
+  return (await admin.listOffsets(queries, { readCommitted, signal })).map(({ offset, error }) => {
     if (error !== undefined) throw error;
     return offset;
   });

@@ -7,13 +7,21 @@ import { ReceivedReports } from './received-reports.ts';
 import { TableDeletions } from './table-deletions.ts';
 import { type Continuation, needsReset, progressKey, type TopicProgress } from './task-records.ts';
 
+interface LogBounds {
+  readonly start: number;
+  /** The high watermark. */
+  readonly end: number;
+  /** The last stable offset, at which `from: 'end'` begins. Defaults to `end`. */
+  readonly stable?: number | undefined;
+}
+
 export interface OpenOptions {
   readonly partition: number;
   /** It must be restored. */
   readonly state: LocalState;
   readonly acceptDataLoss?: boolean | undefined;
-  /** The log start offset and the high watermark of each of the task's partitions, by its name. */
-  readonly bounds: ReadonlyMap<string, { readonly start: number; readonly end: number }>;
+  /** The offsets of each of the task's partitions, by its name. */
+  readonly bounds: ReadonlyMap<string, LogBounds>;
 }
 
 /** Returns the inputs by their names. Throws INVALID_CONFIG if records that the task needs are lost. */
@@ -44,7 +52,7 @@ export function openInputs(
       progressKey(partition, task),
       plan.readersOf(partition.topic),
     ];
-    const { start, end } = bounds.get(name)!;
+    const { start, end, stable = end } = bounds.get(name)!;
     const source = readers[0]!;
     // A partition that was added to a known topic has only new records.
     let from = readTopics.has(partition.topic) ? 'beginning' : source.from;
@@ -62,7 +70,9 @@ export function openInputs(
             (known?.joins?.find((join) => plan.joinsOf(reader).some(({ name }) => name === join.name)) ?? known)
               ?.offset,
         );
-    const wanted = stored.map((offset) => offset ?? (from === 'end' ? end : start));
+    // The bounds were not looked up at the same instant.
+    const first = from === 'end' ? Math.min(Math.max(stable, start), end) : start;
+    const wanted = stored.map((offset) => offset ?? first);
     if (minOf(wanted) < start) reportLoss(name, minOf(wanted), start);
     if (maxOf(wanted) > end) reportLoss(name, end, maxOf(wanted));
     const offsets = wanted.map((offset) => Math.min(Math.max(offset, start), end));
