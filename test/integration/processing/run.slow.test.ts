@@ -319,6 +319,39 @@ test('slow retries keep the task, and an output with too old a time is a dead le
   await expect.poll(() => lines(topic('slow-letters'))).toEqual(['a0']);
 });
 
+test.each(['moldau', 'kafka'] as const)(
+  'a stream from the end gets all of a transaction that is open at its start (%s)',
+  async (protocol) => {
+    const { input, output } = await counting(`end-${protocol}`, 1);
+    const app = topology(`end-${protocol}`);
+    app.stream(input, { from: 'end' }).to(output);
+    await producer.send({ topic: input, key: 'earlier', value: 0 });
+    await client.producer({ transactionalId: `end-${protocol}` }).transaction(async (tx) => {
+      await tx.send({ topic: input, key: 'a', value: 1 });
+      start(app, {}, await cluster.client({ protocol }));
+      await expect.poll(() => runningTasks(app)).toBe(1);
+      await tx.send({ topic: input, key: 'a', value: 2 });
+    });
+    await expect.poll(() => lines(output)).toContain('a2');
+    expect(await lines(output)).toEqual(['a1', 'a2']);
+  },
+);
+
+test('jobs fail alone if their topics reject the current time', async () => {
+  const { output } = await counting('timely', 1);
+  const strict = ['strict-1', 'strict-2'];
+  await admin.createTopics(strict.map((name) => ({ name, configs: { 'message.timestamp.before.max.ms': '0' } })));
+  const jobs = scheduler('timely', { partitions: 1 });
+  await jobs.createTopics(client);
+  for (const id of strict) await jobs.schedule(producer, { id, delayMs: 0, record: { topic: id, value: '' } });
+  await jobs.schedule(producer, { id: 'valid', delayMs: 0, record: { topic: output, key: 'a', value: 1 } });
+  const { done } = start(jobs);
+  await Promise.race([done, expect.poll(() => lines(output)).toEqual(['a1'])]);
+  // A topic accepts a job that arrives within the same millisecond.
+  const settled = () => Promise.all(['timely.failed', ...strict].map((name) => cluster.records(name)));
+  await expect.poll(async () => (await settled()).flat()).toHaveLength(2);
+});
+
 test('a topology does not start over where its group has offsets', async () => {
   const { input, define } = await counting('taken', 1);
   await admin.alterGroupOffsets('taken', [{ topic: input, partition: 0, offset: 0 }]);

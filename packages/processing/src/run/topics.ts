@@ -143,10 +143,14 @@ export class Topics {
     }
   }
 
-  /** Called for a record that has failed. Returns whether the next attempt makes a dead letter of it. */
+  /** Called for a record that has failed. Returns whether further attempts write it or make a dead letter of it. */
   rejected(name: string, error: MoldauError): boolean {
-    if (error.error === 'INVALID_TIMESTAMP') this.#needMargin.add(name);
-    if (error.error === 'UNKNOWN_TOPIC_OR_PARTITION' || isRecordError(error)) this.#lookups.delete(name);
+    if (error.error === 'INVALID_TIMESTAMP') {
+      // A job has the time at which it is sent, so no limit predicts this. A pause may be the cause, so it is sent once more.
+      const isFirst = !this.#needMargin.has(name);
+      this.#needMargin.add(name);
+      if (isFirst) return this.#lookups.delete(name);
+    } else if (error.error === 'UNKNOWN_TOPIC_OR_PARTITION' || isRecordError(error)) this.#lookups.delete(name);
     const found = this.#lookups.get(name)?.result;
     if (mayPass(error) || found === undefined || found instanceof MoldauError) return false;
     this.#remember(name, error);
