@@ -79,6 +79,9 @@ type Numbers = Stream<string, number>;
 
 test.each<[string, (stream: Numbers) => Stream<string, unknown>]>([
   ['aggregate', (stream) => stream.aggregate('a', large)],
+  ['map to text', (stream) => stream.map(large.initial)],
+  ['map to bytes', (stream) => stream.map(() => Buffer.alloc(500_000))],
+  ['flatMap to text', (stream) => stream.flatMap(() => [large.initial()])],
   ['window', (stream) => stream.window('w', { ...large, sizeMs: 1000, emit: 'updates' })],
   [
     'process',

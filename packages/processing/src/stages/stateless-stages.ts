@@ -17,12 +17,18 @@ export function transformStage(host: StageHost, step: TransformStep): Stage {
       try {
         const values = apply(item);
         if (values.length > 1) budget.addResults(values.length * RESULT_OBJECT_BYTES);
+        for (const value of values) if (value !== item.value) budget.addResults(knownBytesOf(value));
         for (const value of values) items.push(Object.is(value, item.value) ? item : { ...item, value });
       } catch (error) {
         host.output.fail(step, item.origin, error);
       }
     return { ...batch!, items };
   };
+}
+
+/** Measuring an object would cost as much as encoding it. */
+function knownBytesOf(value: unknown): number {
+  return typeof value === 'string' || value instanceof Uint8Array ? value.length : 0;
 }
 
 /** `holdBackMs` is that of the step. A watermark beyond the sort time would depend on how far a round looks ahead. */
