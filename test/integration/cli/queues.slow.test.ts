@@ -116,6 +116,25 @@ test('create warns of a longest delay below the first, and creates the queue', a
   expect(await runAsProcess(line.split(' '))).toMatchObject({ code: 0, stderr });
 });
 
+test('a reset to the end stops at an open transaction if it is known that the readers wait for it', async () => {
+  await create('open');
+  await run('queues create dirty --topic open --isolation read_uncommitted');
+  const client = await cluster.client();
+  await client.producer({ transactionalId: 'open' }).transaction(async (tx) => {
+    await tx.send({ topic: 'open', value: 'debit' });
+    for (const [command, offset, note] of [
+      ['queues reset open --to-latest', 3, /^a transaction is open here.*ends at 4/],
+      ['queues reset open --to-offset 4', 4, /^$/],
+      ['queues reset dirty --to-latest', 4, /open transaction.*offset 3/],
+      ['groups reset-offsets readers --to-latest', 4, /open transaction.*offset 3/],
+      ['groups reset-offsets readers --to-current', 4, /open transaction.*offset 3/],
+    ] as const) {
+      const { partitions } = await json(`${command} --topic open`);
+      expect.soft(partitions, command).toMatchObject([{ offset, note: expect.stringMatching(note) }]);
+    }
+  });
+});
+
 test('each mistake is named with its remedy', async () => {
   await create('wrong');
   await run('groups reset-offsets billing --topic wrong --to-earliest --execute');

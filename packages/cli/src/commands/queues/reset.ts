@@ -1,3 +1,4 @@
+import type { Cluster } from '@moldau/client';
 import { partitionName } from '@moldau/core';
 import { planReset, type ResetTarget } from '@moldau/operations';
 import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
@@ -60,7 +61,8 @@ export async function run(args: Reset): Promise<number> {
   if (partitions.length === 0)
     throw new CommandFailure('rejected', `queue '${group}' has no progress yet; select a topic with --topic TOPIC`);
   const before = new Map(queue.partitions.map((each) => [partitionName(each), each.startOffset]));
-  const planned = await planReset(cluster, partitions, before, target);
+  const readCommitted = await readsCommitted(cluster, group);
+  const planned = await planReset(cluster, partitions, before, target, { readCommitted });
   const results = args.execute ? await cluster.admin.resetQueue(group, planned).catch(explained) : [];
   for (const { error } of results) if (error !== undefined) printNotice(`moldau: ${error.message}`);
   const failed = new Set(results.filter(({ error }) => error !== undefined).map(partitionName));
@@ -78,6 +80,12 @@ export async function run(args: Reset): Promise<number> {
     printLine(args.execute ? `${done.length} offsets set` : 'nothing was changed; add --execute to apply the plan');
   }
   return failed.size > 0 ? Exit.failed : 0;
+}
+
+/** False if the settings may not be read, which a reset does not require. The plan then notes an open transaction. */
+async function readsCommitted({ admin }: Cluster, name: string): Promise<boolean> {
+  const [configs] = await admin.describeConfigs([{ type: 'group', name }]);
+  return configs!.entries.some((entry) => entry.name === 'share.isolation.level' && entry.value === 'read_committed');
 }
 
 function parseTarget({ toEarliest, toLatest, toOffset, toDatetime, byDuration }: Reset): ResetTarget {
