@@ -28,7 +28,10 @@ export function stateOf(
   );
   const unknown = (cause: string) => ({ state: 'unknown', cause, current }) as const;
   const topic = name + STATUS_SUFFIX;
-  if (members === undefined) return unknown('its group cannot be described, for lack of Describe or in an outage');
+  if (members === undefined)
+    return unknown(
+      'its group cannot be described, in an outage or for lack of Describe on it or on a topic that it reads',
+    );
   // A static member stays in its group after its process has ended.
   if (members.every(({ id }) => latest.some((report) => report.member === id && isLast(report))))
     return { ...afterEnd(latest[0], recent[0], members.length), current };

@@ -25,9 +25,11 @@ export async function runJob(
 ): Promise<JobRequest> {
   if (requests.includes('run')) return await send(producer, name, id, JSON.stringify({ op: 'run', due }));
   const why =
-    members === 0
-      ? 'none of its processes is running'
-      : 'not all of its processes have reported that they support this, or you may not read their reports';
+    members === null
+      ? `its group cannot be described, which needs Describe on the group and on ${name}.tasks and ${requestsOf(name)}`
+      : members === 0
+        ? 'none of its processes is running'
+        : 'not all of its processes have reported that they support this, or you may not read their reports';
   const remedy = `see moldau apps describe ${shellWord(name)}`;
   throw new HttpError(409, 'UNSUPPORTED_REQUEST', `the scheduler '${name}' cannot run a job by hand`, why, remedy);
 }
