@@ -17,3 +17,11 @@ export class InvalidSecuritySetting extends StartRefused {}
 
 /** A port or directory is in use, or the disk is full. A later start with the same settings may succeed. */
 export class TemporaryStartFailure extends StartRefused {}
+
+/** The hint for a node whose home directory has lost its state. */
+export function lostStateHint(directory: string): string {
+  return (
+    `while all other voters run, empty ${directory} and any other log directory of this node, and it will copy everything from them. ` +
+    'If it has the only replica of a partition, or is the only voter, restore the directory from a backup instead'
+  );
+}

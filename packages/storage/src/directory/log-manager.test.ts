@@ -492,7 +492,7 @@ describe('the metadata log', () => {
     machine.forget();
     for (let start = 0; start < 2; start++) {
       const manager = await machine.open();
-      expect(() => restore(manager, machine)).toThrow('the state store has no checkpoint for it');
+      expect(() => restore(manager, machine)).toThrow(/has no checkpoint for it.*restore the directory from a backup/);
       await machine.run(manager.close());
     }
   });

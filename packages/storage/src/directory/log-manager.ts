@@ -5,6 +5,7 @@ import {
   type IoDone,
   type IoError,
   instantAfter,
+  lostStateHint,
   mapConcurrently,
   minOf,
   type PartStatus,
@@ -239,7 +240,7 @@ export class LogManager {
     const reason = lost?.reason ?? (existing ? 'its directory is missing' : 'the state store has no checkpoint for it');
     throw new StartRefused(
       `${path}/${name} cannot be used: ${reason}${stray === undefined ? '' : ` (its files were moved to ${stray})`}`,
-      `while all other voters run, empty ${path} and any other log directory of this node, and it will copy everything from them`,
+      lostStateHint(path),
     );
   }
 

@@ -1,5 +1,5 @@
 import { dirname } from 'node:path';
-import { type DiskSpace, StartRefused, TemporaryStartFailure } from '@moldau/core';
+import { type DiskSpace, lostStateHint, StartRefused, TemporaryStartFailure } from '@moldau/core';
 import { findCorruption, LOCK_BYTES, type RowCheck, writeLockFile } from '@moldau/core/lmdb';
 import { systemFiles } from './file-system.ts';
 import { usableDirectory } from './usable-directory.ts';
@@ -62,8 +62,5 @@ async function checkStateFile(directory: string, names: readonly string[]): Prom
 }
 
 export function corruptState(directory: string, corruption: string): StartRefused {
-  const hint =
-    `while all other voters run, empty ${directory} and any other log directory of this node, and it will copy everything from them. ` +
-    'If it has the only replica of a partition, or is the only voter, restore the directory from a backup instead';
-  return new StartRefused(`${directory}/${STATE_FILE} is corrupt: ${corruption}`, hint);
+  return new StartRefused(`${directory}/${STATE_FILE} is corrupt: ${corruption}`, lostStateHint(directory));
 }
