@@ -24,7 +24,11 @@ export function encodeRecord(
   if (pairs === undefined && record.headers !== undefined)
     return { ...copy, key: null, value: null } as AnyProducerRecord;
   const headers = pairs ?? [];
-  const encode = (part: Part) => encodePart(topic[part], copy[part], { topic: topic.name, part, headers, warn });
+  const encode = (part: Part) =>
+    andThen(encodePart(topic[part], copy[part], { topic: topic.name, part, headers, warn }), (encoded) =>
+      // A codec may reuse its buffer at its next call, while this record still waits.
+      encoded instanceof Uint8Array && encoded !== copy[part] ? Buffer.from(encoded) : encoded,
+    );
   // Both codecs start at once, so that they see the record before the caller can change it.
   const key = encode('key');
   if (isPromise(key)) key.then(undefined, () => {}); // The value's codec may throw first.
