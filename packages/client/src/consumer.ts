@@ -812,6 +812,9 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
    * Moves the position in a partition, and discards its buffered records. In a group, call it in `onAssigned` or after
    * a poll has returned records.
    *
+   * `run` finishes the handlers that it has started, without retries. A stream still emits the records that it has read
+   * ahead.
+   *
    * @param partition A partition that this consumer reads.
    * @param to The log start, the log end, an offset or a timestamp.
    * @throws UNKNOWN_MEMBER_ID if the group has not assigned the partition to this consumer.
@@ -827,6 +830,7 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
     // The errors of the former position are obsolete. One that also applies to the new position occurs again.
     this.#errors = this.#errors.filter((queued) => queued.partition !== partitionName(named));
     this.#seek(named, to);
+    this.#run?.sought(named);
   }
 
   #seek({ topic, partition }: TopicPartition, to: StartingPoint): void {

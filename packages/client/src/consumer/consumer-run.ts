@@ -22,6 +22,10 @@ export class ConsumerRun implements Run {
   readonly #signals: AbortSignal[];
   /** The application's signals. `close` has a timeout of its own. */
   readonly #signal: AbortSignal;
+  /** The number of the application's seeks during this run. */
+  #seeks = 0;
+  /** By partition name, that number after the partition's last seek. */
+  readonly #lastSeeks = new Map<string, number>();
 
   constructor(host: RunHost, options: Checked<RunOptions<AnyConsumerRecord>>) {
     const { configuration, decoder, session } = host;
@@ -37,7 +41,7 @@ export class ConsumerRun implements Run {
           ? handle(record, context)
           : this.#retrier.afterDecoding(context, decoder.decode(record), (typed) => handle(typed, context)),
       recordsOf: ({ record }) => [record],
-      isHeld: (tracked) => !this.#work.isEnding && (session?.held.has(tracked) ?? true),
+      isHeld: (tracked) => !this.#work.isEnding && this.#has(tracked),
       isLost: (tracked) => session?.held.isLost(tracked) ?? false,
       isPaused: ({ record }) => host.isPaused(record),
       isEnding: () => this.#signals.some(({ aborted }) => aborted),
@@ -81,6 +85,18 @@ export class ConsumerRun implements Run {
     this.#work.recheck();
   }
 
+  sought(partition: TopicPartition): void {
+    this.#lastSeeks.set(partitionName(partition), ++this.#seeks);
+    this.#work.discard(partition);
+    this.#retrier.recheck();
+  }
+
+  #has(tracked: TrackedRecord): boolean {
+    const { record, seeks } = tracked;
+    if (seeks === undefined) return this.#host.session!.held.has(tracked);
+    return seeks === this.#seeks || seeks >= (this.#lastSeeks.get(partitionName(record)) ?? 0);
+  }
+
   waiting(partition: TopicPartition): number {
     return this.#work.waiting(partition);
   }
@@ -119,15 +135,21 @@ export class ConsumerRun implements Run {
         const either = AbortSignal.any(signal === undefined ? [failing] : [failing, signal]);
         let tracked: TrackedRecord[] = [];
         await host.poll({ signal: either, roomOf }, (records) => {
-          tracked = records.map((record) => session?.held.track(record) ?? { record, generation: undefined });
+          const seeks = this.#seeks;
+          tracked = records.map((record) => session?.held.track(record) ?? { record, generation: undefined, seeks });
         });
         return tracked;
       },
       compact: (waiting) => host.compactor.compact(waiting),
       onSpaceAvailable: () => host.wake(),
       isPaused: (partition) => host.isPaused(partition),
-      begin: (record) => (session === undefined ? () => {} : session.held.beginWork(record)),
-      has: (record) => session?.held.has(record) ?? true,
+      begin: (record) => (this.#has(record) ? (session?.held.beginWork(record) ?? (() => {})) : undefined),
+      has: (record) => this.#has(record),
+      isLost: (record) => session?.held.isLost(record) ?? false,
+      followsUnfinished: ({ record, generation }) =>
+        generation !== undefined &&
+        !generation.progress.hasSoughtSince(generation) &&
+        (generation.progress.firstUnfinished ?? record.offset) < record.offset,
       onEnding: () => this.#retrier.recheck(),
     };
   }
@@ -136,7 +158,7 @@ export class ConsumerRun implements Run {
   #rewindToUnhandled(): void {
     const firsts = new Map<string, ConsumerRecord>();
     for (const tracked of this.#work.unhandled()) {
-      if (this.#host.session?.held.has(tracked) === false) continue;
+      if (!this.#has(tracked)) continue;
       const name = partitionName(tracked.record);
       if (tracked.record.offset < (firsts.get(name)?.offset ?? Number.POSITIVE_INFINITY))
         firsts.set(name, tracked.record);

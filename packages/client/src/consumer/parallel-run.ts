@@ -6,7 +6,7 @@ import type { RecordFailure } from './consumer-reporter.ts';
 import type { TrackedRecord } from './group/held-partitions.ts';
 import { type BacklogLimits, Backlogs, type PartitionBacklog } from './partition-backlog.ts';
 import type { Outcome } from './retrier.ts';
-import { withRecordPosition } from './run-host.ts';
+import { precedes, withoutRecordPosition, withRecordPosition } from './run-host.ts';
 import type { RunOptions } from './run-options.ts';
 
 export interface ParallelRunOptions {
@@ -35,11 +35,15 @@ export interface WorkSource {
   isPaused(partition: TopicPartition): boolean;
   /**
    * Marks the record as being processed. Returns a callback for when its handler finishes, with true if it succeeded.
-   * Returns undefined if the partition has been revoked.
+   * Returns undefined if `has` is false.
    */
   begin(record: TrackedRecord): ((isDone: boolean) => void) | undefined;
-  /** Whether this member still owns the record's partition. */
+  /** Whether this member still owns the record's partition, and no seek has discarded the record. */
   has(record: TrackedRecord): boolean;
+  /** Whether another member may already own the record's partition. */
+  isLost(record: TrackedRecord): boolean;
+  /** Whether the group knows of an earlier unfinished record. The run drops those of a partition that is leaving. */
+  followsUnfinished(record: TrackedRecord): boolean;
   /** Called when the run has stopped starting handlers. */
   onEnding(): void;
 }
@@ -54,7 +58,15 @@ interface OrderedQueue {
   readonly backlog: PartitionBacklog;
 }
 
-/** Calls `handle` for many records concurrently, but in order within a partition or key. */
+interface RunFailure {
+  readonly error: unknown;
+  readonly tracked?: TrackedRecord;
+}
+
+/**
+ * Calls `handle` for many records concurrently, but in order within a partition or key. After a failure it still handles
+ * the earlier records of that partition, so that the application can seek past the failed one.
+ */
 export class ParallelRun implements Intake {
   readonly hasSlowWork = true;
   readonly #source: WorkSource;
@@ -70,9 +82,11 @@ export class ParallelRun implements Intake {
   readonly #failing = new AbortController();
   readonly #inProgress = new Set<TrackedRecord>();
   #isEnding = false;
+  /** Not even the records before a failed one start. */
+  #isStopped = false;
   #isAbandoned = false;
   readonly #failed: TrackedRecord[] = [];
-  #failure: { readonly error: unknown } | undefined;
+  #failure: RunFailure | undefined;
   #changed: () => void = () => {};
 
   constructor(source: WorkSource, options: ParallelRunOptions) {
@@ -91,7 +105,7 @@ export class ParallelRun implements Intake {
 
   /**
    * Resolves when the source has ended and all handlers have returned. Rejects with the first error that `handle`
-   * threw.
+   * threw, or with that of an earlier record of the same partition.
    */
   async run(): Promise<void> {
     try {
@@ -100,23 +114,37 @@ export class ParallelRun implements Intake {
       this.end();
       // A hung handler may have caused the error. The consumer has then lost its partitions, so wait only for handlers
       // whose partition it still owns.
-      while (!this.#isAbandoned && this.#inProgress.values().some((record) => this.#source.has(record)))
+      while (!this.#isAbandoned && this.#inProgress.values().some((record) => !this.#source.isLost(record)))
         await this.#nextChange();
       throw error;
     }
-    this.end();
+    this.#isEnding = true;
+    this.#source.onEnding();
     while (!this.#isAbandoned && this.#inProgress.size > 0) await this.#nextChange();
-    if (this.#failure !== undefined) throw this.#failure.error;
+    if (this.#failure !== undefined) throw this.#errorOf(this.#failure);
+  }
+
+  #errorOf({ error, tracked }: RunFailure): unknown {
+    if (tracked === undefined) return error;
+    const followsUnfinished =
+      this.#source.followsUnfinished(tracked) || this.unhandled().some((other) => this.#precedesFailure(other));
+    return (followsUnfinished ? withoutRecordPosition : withRecordPosition)(error, tracked.record);
+  }
+
+  #precedesFailure(tracked: TrackedRecord): boolean {
+    const failed = this.#failure?.tracked;
+    if (failed === undefined || !precedes(tracked.record, failed.record)) return false;
+    return this.#source.has(tracked) && this.#source.has(failed);
   }
 
   /** Makes `run` settle without waiting for the handlers that are still running. */
   abandon(failure?: { readonly error: unknown }): void {
-    this.#isAbandoned = true;
+    this.#isAbandoned = this.#isStopped = true;
     this.#failure ??= failure;
     this.#changed();
   }
 
-  /** Whether the run starts no more handlers, and only waits for the running ones. */
+  /** Whether the run polls no more, and starts only the records before a failed one. */
   get isEnding(): boolean {
     return this.#isEnding;
   }
@@ -130,6 +158,16 @@ export class ParallelRun implements Intake {
     this.#changed();
   }
 
+  /** Drops the waiting records of a partition. Their queues stay, so that no new record overtakes a running handler. */
+  discard(partition: TopicPartition): void {
+    const backlog = this.#backlogs.of(partition);
+    if (backlog.records === 0) return;
+    for (const queue of this.#queues.values())
+      while (queue.backlog === backlog && queue.records.length > 0)
+        this.#backlogs.remove(backlog, queue.records.shift()!.record);
+    this.#checkSpace(backlog);
+  }
+
   /** The number of records of a partition that were polled and wait for a handler. */
   waiting(partition: TopicPartition): number {
     return this.#backlogs.of(partition).records;
@@ -138,13 +176,12 @@ export class ParallelRun implements Intake {
   /** The records that were polled but not processed. Call it after the run has ended. */
   *unhandled(): Generator<TrackedRecord> {
     yield* this.#failed;
-    for (const { records } of this.#queues.values())
-      for (let record = records.shift(); record !== undefined; record = records.shift()) yield record;
+    for (const { records } of this.#queues.values()) yield* records;
   }
 
   /** Starts no more handlers. */
   end(): void {
-    this.#isEnding = true;
+    this.#isEnding = this.#isStopped = true;
     this.#source.onEnding();
   }
 
@@ -187,10 +224,21 @@ export class ParallelRun implements Intake {
       const queues = this.#ready.shift()!;
       const queue = queues.shift()!;
       if (queues.length > 0) this.#ready.push(queues);
-      queue.backlog.ready--;
-      if (this.#source.isPaused(queue.records.first!.record)) this.#paused.push(queue);
-      else void this.#handleNext(queue);
+      this.#startQueue(queue);
     }
+    const failed = this.#failure?.tracked;
+    if (failed === undefined) return;
+    const queues = this.#readyOf.get(this.#backlogs.of(failed.record))!;
+    while (this.#inProgress.size < this.#options.concurrency && queues.length > 0 && !this.#isStopped)
+      this.#startQueue(queues.shift()!);
+  }
+
+  #startQueue(queue: OrderedQueue): void {
+    const { first } = queue.records;
+    queue.backlog.ready--;
+    if (first === undefined) this.#queues.delete(queue.name);
+    else if (this.#source.isPaused(first.record)) this.#paused.push(queue);
+    else if (!this.#isEnding || this.#precedesFailure(first)) void this.#handleNext(queue);
   }
 
   async #handleNext(queue: OrderedQueue): Promise<void> {
@@ -211,11 +259,12 @@ export class ParallelRun implements Intake {
         } else if (outcome === 'unfinished' && this.#source.has(tracked)) {
           this.#failed.push(tracked);
           this.#isEnding = true; // Otherwise the next record of the queue would overtake this unprocessed one.
+          this.#isStopped ||= this.#failure === undefined || this.#precedesFailure(tracked);
         }
       } catch (error) {
         ended(false);
         this.#failed.push(tracked);
-        this.#failure ??= { error: withRecordPosition(error, record) };
+        if (this.#failure === undefined || this.#precedesFailure(tracked)) this.#failure = { error, tracked };
         this.#isEnding = true;
         this.#failing.abort();
       }

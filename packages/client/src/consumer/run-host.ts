@@ -1,5 +1,6 @@
 import type { ClientParts } from '../client-parts.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
+import { CodecError } from '../topic/codec-error.ts';
 import type { BacklogCompactor } from './backlog-compactor.ts';
 import type { Subscription } from './check-dead-letter-topic.ts';
 import type { Intake } from './consumer-contract.ts';
@@ -39,6 +40,8 @@ export interface Run {
   run(): Promise<void>;
   /** Called when a partition was resumed or the assignment has changed. */
   recheck(): void;
+  /** Called after the application's seek, which discards the partition's polled records. */
+  sought(partition: TopicPartition): void;
   /** The number of records of a partition that were polled and wait for a handler. */
   waiting(partition: TopicPartition): number;
   /** Called when the member has left its group because no handler returned within `max.poll.interval.ms`. */
@@ -54,4 +57,17 @@ export function withRecordPosition(error: unknown, { topic, partition, offset }:
   if (error instanceof Error && Object.isExtensible(error) && !('record' in error))
     Object.assign(error, { record: { topic, partition, offset } });
   return error;
+}
+
+/**
+ * For a record that follows unfinished ones. Its error has no position, because an application that seeks past the
+ * record would skip those too.
+ */
+export function withoutRecordPosition(error: unknown, record: ConsumerRecord): unknown {
+  if (error instanceof CodecError && error.raw === record) Reflect.deleteProperty(error, 'record');
+  return error;
+}
+
+export function precedes(one: ConsumerRecord, other: ConsumerRecord): boolean {
+  return one.offset < other.offset && one.partition === other.partition && one.topic === other.topic;
 }

@@ -48,6 +48,8 @@ export interface FailureOptions {
   /**
    * The topic that receives a record after its last retry has failed. It must exist. Without it, `run` rejects with the
    * handler's error, whose `record` property gives the topic, partition and offset, and the record is delivered again.
+   * The run first finishes the earlier records of that partition, so that a seek past `record` skips nothing else. If a
+   * pause, a signal, a rebalance, a pending retry or a failed commit prevents that, the error has no `record`.
    * Of a typed topic only the name is used, because a dead letter has the bytes of its record.
    *
    * Letters are written with `acks=all`. If one is too large, the SDK cuts its error message to 1,000 characters, then

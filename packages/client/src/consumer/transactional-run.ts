@@ -5,6 +5,7 @@ import { sizeOf } from '../producer/pending-record.ts';
 import { isTooLarge } from '../producer/produce-errors.ts';
 import type { Producer } from '../producer.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
+import { CodecError } from '../topic/codec-error.ts';
 import type { AnyConsumerRecord } from '../topic/topic.ts';
 import type { Attempt } from './attempt.ts';
 import { checkDeadLetterTopic } from './check-dead-letter-topic.ts';
@@ -15,7 +16,7 @@ import type { GroupSession } from './group/group-session.ts';
 import type { TrackedRecord } from './group/held-partitions.ts';
 import { type Result, ResultWriter } from './result-writer.ts';
 import { Retrier } from './retrier.ts';
-import { type Run, type RunHost, withRecordPosition } from './run-host.ts';
+import { precedes, type Run, type RunHost, withoutRecordPosition, withRecordPosition } from './run-host.ts';
 import type {
   BatchRunOptions,
   Checked,
@@ -71,6 +72,8 @@ export class TransactionalRun implements Run {
   #committed = 0;
   /** One record for each partition of the current poll. */
   #assignments: readonly TrackedRecord[] = [];
+  /** Lets a rebalance take the partitions of the current poll. */
+  #releasePoll = () => {};
   /** The number of transactions that have failed in a row. */
   #failures = 0;
 
@@ -119,6 +122,11 @@ export class TransactionalRun implements Run {
     this.#retrier.recheck();
   }
 
+  /** The seek has ended the poll's generation, so the run stops after the current handler and polls again. */
+  sought(): void {
+    this.recheck();
+  }
+
   waiting({ topic, partition }: TopicPartition): number {
     const uncommitted = this.#polled.slice(this.#committed);
     return uncommitted.filter((record) => record.partition === partition && record.topic === topic).length;
@@ -156,6 +164,7 @@ export class TransactionalRun implements Run {
         this.#session.markDelivered(records);
         this.#polled = records;
         this.#assignments = this.#session.held.assignmentsOf(records);
+        if (records.length > 0) this.#releasePoll = this.#session.held.keepLastPoll();
       });
       const polled = this.#polled;
       if (polled.length > 0) await this.#process(this.#options.handleBatch ? [polled] : polled.map((one) => [one]));
@@ -183,6 +192,7 @@ export class TransactionalRun implements Run {
   /** Rewinds to the first uncommitted record of each partition, and lets a waiting rebalance continue. */
   #settlePoll(): void {
     this.#session.settleLastPoll(this.#committed === this.#polled.length);
+    this.#releasePoll();
     this.#polled = this.#assignments = [];
     this.#committed = 0;
   }
@@ -239,18 +249,26 @@ export class TransactionalRun implements Run {
       const work: Work = { records, commitEarlier };
       const outcome = await this.#retrier.process(work).catch(async (error) => {
         if (isCommitting) throw error;
+        const index = undecodableIndex(records, error);
+        if (index > 0) return index;
         await this.#commit(results).catch(() => {}); // The handler's error is the one to report.
-        throw records.length === 1 ? withRecordPosition(error, records[0]!) : error;
+        throw records.length === 1 || index === 0 ? this.#errorOf(records[0]!, error) : error;
       });
       if (outcome === 'unfinished' || outcome === 'paused') break;
       stack.pop();
       if (outcome === 'done') results.push({ records, outputs: work.outputs! });
+      else if (typeof outcome === 'number') stack.push(records.slice(outcome), records.slice(0, outcome));
       else if (records.length === 1) results.push(this.#deadLetters(outcome)[0]!);
       else for (const half of halvesOf(records).reverse()) stack.push(half);
       for (const { record } of outcome === 'done' ? work.outputs! : []) bytes += sizeOf(record) || 0;
       if ((clock.now() >= commitAt || bytes >= COMMIT_AFTER_BYTES) && !(await commitEarlier(0))) return false;
     }
     return (await this.#commit(results)) && stack.length === 0;
+  }
+
+  #errorOf(record: ConsumerRecord, error: unknown): unknown {
+    const followsUnfinished = this.#polled.slice(this.#committed).some((other) => precedes(other, record));
+    return (followsUnfinished ? withoutRecordPosition : withRecordPosition)(error, record);
   }
 
   async #call(work: Work, context: Attempt<Work>): Promise<void> {
@@ -361,6 +379,11 @@ export class TransactionalRun implements Run {
     this.#failures++;
     if (!this.#isAbandoned) this.#host.reporter.commitFailed(error);
   }
+}
+
+/** The index of the record that a codec's error names, or -1. The records before it are committed before the run fails. */
+function undecodableIndex(records: readonly ConsumerRecord[], error: unknown): number {
+  return error instanceof CodecError && error.record !== undefined ? records.indexOf(error.raw!) : -1;
 }
 
 function countOf(results: readonly Result[]): number {

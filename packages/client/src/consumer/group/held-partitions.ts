@@ -23,6 +23,8 @@ export interface TrackedRecord {
   readonly record: ConsumerRecord;
   /** In a group, the generation that delivered the record. */
   readonly generation: Generation | undefined;
+  /** Without a group, the number of the application's seeks during the run, before the record was polled. */
+  readonly seeks?: number;
 }
 
 /**
@@ -164,8 +166,20 @@ export class HeldPartitions {
     const { record, generation } = tracked;
     if (generation === undefined || !this.has(tracked)) return undefined;
     generation.progress.beginWork();
+    generation.progress.enterHandler();
     return (isDone) => {
       generation.progress.endWork(generation, record.offset, isDone);
+      generation.progress.leaveHandler();
+      this.#wakeRevocations();
+    };
+  }
+
+  /** Makes a revocation of the last poll's partitions wait, even after a seek, until the returned function is called. */
+  keepLastPoll(): () => void {
+    const partitions = [...this.#lastPoll];
+    for (const held of partitions) held.enterHandler();
+    return () => {
+      for (const held of partitions.splice(0)) held.leaveHandler();
       this.#wakeRevocations();
     };
   }

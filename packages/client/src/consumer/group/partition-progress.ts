@@ -135,6 +135,8 @@ export class PartitionProgress implements GroupPartition {
   #generation = new Generation(this, 0);
   /** Those of the current generation. */
   #unfinished = new UnfinishedRecords();
+  /** The running handlers and transactions of a run. A seek does not stop them, so they are of any generation. */
+  #handlers = 0;
 
   // A seek resets the remaining fields.
 
@@ -216,7 +218,7 @@ export class PartitionProgress implements GroupPartition {
 
   /** Whether the application is working on records, which a revocation waits for. */
   get isInProgress(): boolean {
-    return this.#state !== 'gone' && this.#unfinished.isInProgress;
+    return this.#state !== 'gone' && (this.#handlers > 0 || this.#unfinished.isInProgress);
   }
 
   /** A poll has taken the records with the offsets `first` to `last`. */
@@ -241,6 +243,15 @@ export class PartitionProgress implements GroupPartition {
   /** The application begins to work on a poll's records, a stream's records, or one record of a run. */
   beginWork(): void {
     this.#unfinished.begin();
+  }
+
+  /** A revocation waits until `leaveHandler` is called, even after a seek. */
+  enterHandler(): void {
+    this.#handlers++;
+  }
+
+  leaveHandler(): void {
+    this.#handlers--;
   }
 
   /** The handler of a run has ended. A record that is not done stays unfinished. */
