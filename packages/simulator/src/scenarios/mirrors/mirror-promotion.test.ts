@@ -68,6 +68,8 @@ test("a producer that keeps the source's first id after a failover shares it wit
     await s.createMirror();
     await s.caughtUp(PLAIN);
     await s.admin.failOverMirror(MIRROR);
+    // A new leader accepts a sequence that it cannot check only on a retry.
+    expect((await s.produce(PLAIN, 0, 1)).errorCode).toBe(Errors.NOT_LEADER_OR_FOLLOWER);
     const producer = s.cluster.producer();
     for (const round of [1, 2, 3]) {
       await producer.send({ topic: PLAIN, value: `new ${round}` });
